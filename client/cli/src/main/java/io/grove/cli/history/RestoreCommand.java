@@ -20,6 +20,7 @@ import io.grove.client.GroveException.Reason;
 import io.grove.client.MemberStatus;
 import io.grove.client.PathMode;
 import io.grove.client.internal.request.PathRules;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -112,7 +113,7 @@ final class RestoreCommand extends HistoryReaderCommand {
     }
 
     private Exposure exposure(Recovery recovery, String top, GroveClient client) throws InterruptedException {
-        AccessPolicy then = recovery.thenPolicy();
+        List<AccessPolicy> policies = new ArrayList<>(recovery.pastPolicies());
         AccessPolicy end = recovery.endPolicy();
         // A member sends no policy to the owner of a tenant.
         boolean isOwner = !isFromFiles() && end.version() == 0;
@@ -120,14 +121,11 @@ final class RestoreCommand extends HistoryReaderCommand {
         if (isOwner) {
             Map<String, PathMode> closed = new HashMap<>(now.paths());
             closed.replaceAll((root, mode) -> PathMode.CLOSED);
-            then = new AccessPolicy(0, Map.of(), now.roles(), closed, Map.of());
+            policies.add(new AccessPolicy(0, Map.of(), now.roles(), closed, Map.of()));
         }
+        policies.addAll(List.of(end, now));
         return new Exposure(
-                connection().root(),
-                path(),
-                top,
-                List.of(then, end, now),
-                client.blocking().whoAmI());
+                connection().root(), path(), top, policies, client.blocking().whoAmI());
     }
 
     /** What the caller may read of the policy. Without that right, all paths are treated as open. */

@@ -45,7 +45,7 @@ public record RootedPast(Root root, Past whole) implements Past {
                 found.endZxid(),
                 relative(found.used()),
                 relative(found.laterAcls()),
-                found.thenPolicy(),
+                found.pastPolicies(),
                 found.endPolicy(),
                 found.unknown(),
                 found.ensemble());

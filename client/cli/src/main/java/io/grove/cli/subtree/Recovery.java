@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
  * @param end what is in its place at the end of the history
  * @param endZxid the zxid of that end
  * @param used the highest numbers that the paths of {@code then} have had since
- * @param laterAcls the last ACL of each znode of {@code then} whose ACL was set while it still had that data
- * @param thenPolicy the policy of the restored state, with whole paths; empty in the history of a tenant's owner
- * @param endPolicy the same at the end of the history
+ * @param laterAcls the last ACL of each znode of {@code then} that was changed while it had that data
+ * @param pastPolicies the policy of the restored state, and those under which its values were deleted or overwritten
+ * @param endPolicy the policy at the end of the history. All have whole paths, and are empty for a tenant's owner
  * @param unknown a sentence for each stretch of time whose numbers the history lacks
  * @param ensemble the id of the ensemble, if the history names one
  */
@@ -38,7 +38,7 @@ public record Recovery(
         long endZxid,
         Map<String, Used> used,
         Map<String, Acl> laterAcls,
-        AccessPolicy thenPolicy,
+        List<AccessPolicy> pastPolicies,
         AccessPolicy endPolicy,
         List<String> unknown,
         Optional<UUID> ensemble) {

@@ -130,6 +130,34 @@ class ExposureTest {
     }
 
     @Test
+    void theLastAclOfAValueCountsAlsoAfterItWasWrittenAgain() {
+        String then = create("/rewritten");
+        admin.ok("set", "/rewritten", "secret");
+        admin.ok("acl", "set", "/rewritten", "user:ann:rwcda");
+        admin.ok("rm", "/rewritten");
+        rejected(admin, "/rewritten", then);
+
+        create("/parent");
+        String ofChild = create("/parent/child");
+        admin.ok("acl", "set", "/parent", "user:ann:rwcda");
+        admin.ok("rm", "-r", "/parent");
+        rejected(admin, "/parent/child", ofChild);
+    }
+
+    @Test
+    void thePolicyCountsUnderWhichAValueWasDeletedOrOverwritten() {
+        create("/interim/deleted");
+        String then = create("/interim/overwritten");
+        admin.ok("access", "close", "/interim");
+        admin.ok("rm", "/interim/deleted");
+        admin.ok("set", "/interim/overwritten", "harmless");
+        admin.ok("access", "open", "/interim");
+
+        rejected(admin, "/interim/deleted", then);
+        rejected(admin, "/interim/overwritten", then, "--overwrite");
+    }
+
+    @Test
     void anOldSecretGetsItsAclBackBeforeItIsWritten() {
         String then = create("/widened", "user:ann:r");
         admin.ok("set", "/widened", "harmless");

@@ -1,5 +1,6 @@
 package io.grove.tools.history;
 
+import io.grove.access.AccessTable;
 import io.grove.cli.subtree.Recovery;
 import io.grove.cli.subtree.Recovery.Branch;
 import io.grove.cli.subtree.Recovery.Listed;
@@ -22,6 +23,7 @@ import io.grove.tree.ZnodePath;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,6 +43,7 @@ final class RecoverySearch implements Replay.Listener {
     private final Map<String, Used> used = new HashMap<>();
     private final Map<String, Used> unproven = new HashMap<>();
     private final Map<String, Acl> laterAcls = new HashMap<>();
+    private final Map<Long, AccessTable> policies = new HashMap<>();
     private MachineState then = MachineState.EMPTY;
     private MachineState end = MachineState.EMPTY;
     private boolean isFound;
@@ -75,6 +78,7 @@ final class RecoverySearch implements Replay.Listener {
         then = Resolver.resolve(history, moment, new StateAt.Found(found.state(), found.provenBy(), end.move()));
         Branch old = branch(then, source);
         noteEnd(old);
+        policies.put(then.access().version(), then.access());
         return new Recovery(
                 then.zxid(),
                 Instant.ofEpochMilli(then.timeMs()),
@@ -83,7 +87,7 @@ final class RecoverySearch implements Replay.Listener {
                 end.zxid(),
                 used,
                 laterAcls,
-                ClientValues.policy(then.access()),
+                policies.values().stream().map(ClientValues::policy).toList(),
                 ClientValues.policy(end.access()),
                 unknown,
                 history.ensemble());
@@ -112,23 +116,37 @@ final class RecoverySearch implements Replay.Listener {
         if (!isFound && moment.includes(applied.next().zxid(), applied.next().timeMs())) {
             search.applied(before, applied);
             then = applied.next();
-        } else if (applied.changes().stream().anyMatch(Change.NodeDeleted.class::isInstance)) {
+            return;
+        }
+        if (applied.changes().stream().anyMatch(Change.NodeDeleted.class::isInstance)) {
             noteDeletions(before, applied.changes());
-        } else {
-            // In the history of a tenant's owner, a changed ACL has an event.
-            Stream.concat(
-                            Stream.ofNullable(applied.changedWithoutEvent()),
-                            applied.changes().stream().map(Change::path))
-                    .filter(path -> path.isWithin(source))
-                    .forEach(path -> noteAcl(
-                            path, then.tree().find(path), applied.next().tree().find(path)));
+        }
+        // In the history of a tenant's owner, a changed ACL has an event.
+        Stream.concat(
+                        Stream.ofNullable(applied.changedWithoutEvent()),
+                        applied.changes().stream().map(Change::path))
+                .filter(path -> path.isWithin(source) || target.isWithin(path))
+                .forEach(path -> noteProtection(path, before, applied.next()));
+    }
+
+    /** Notes the last ACL of a restored value, and the policy under which it was deleted or overwritten. */
+    private void noteProtection(ZnodePath path, MachineState before, MachineState after) {
+        Znode now = withRestoredValue(path, after);
+        if (now == null) {
+            if (withRestoredValue(path, before) != null) {
+                policies.put(before.access().version(), before.access());
+            }
+        } else if (path.isWithin(source)) {
+            laterAcls.put(moved(path, source, target), ClientValues.acl(now.acl()));
+        } else if (!path.equals(target)) {
+            laterAcls.put(path.value(), ClientValues.acl(now.acl()));
         }
     }
 
-    private void noteAcl(ZnodePath path, @Nullable Znode old, @Nullable Znode now) {
-        if (old != null && now != null && old.mzxid() == now.mzxid()) {
-            laterAcls.put(moved(path, source, target), ClientValues.acl(now.acl()));
-        }
+    private @Nullable Znode withRestoredValue(ZnodePath path, MachineState state) {
+        Znode old = then.tree().find(path);
+        Znode now = state.tree().find(path);
+        return old != null && now != null && Arrays.equals(old.data(), now.data()) ? now : null;
     }
 
     /** A commit may also write a znode, or create children in it, before it deletes it. */
