@@ -5,15 +5,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.grove.access.AccessEdit;
+import io.grove.access.AccessTable;
+import io.grove.access.MoveState;
+import io.grove.access.PathMode;
+import io.grove.access.Tenant;
 import io.grove.cli.past.PastBackups;
 import io.grove.cli.past.PastPoint;
 import io.grove.client.ClientConfig;
+import io.grove.command.Command;
 import io.grove.history.HistoryException;
 import io.grove.history.HistoryWriter;
 import io.grove.history.v1.HistoryServiceGrpc;
 import io.grove.history.v1.Origin;
 import io.grove.history.v1.ReadHistoryRequest;
 import io.grove.history.v1.ReadHistoryResponse;
+import io.grove.machine.MachineState;
+import io.grove.tree.Acl;
+import io.grove.tree.NodeKind;
+import io.grove.tree.SessionId;
+import io.grove.tree.Znode;
+import io.grove.tree.ZnodePath;
 import io.grpc.Server;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
@@ -25,9 +37,11 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -143,6 +157,66 @@ class BackupTimelinesTest {
         hasHistory = false;
         poll();
         assertThat(newest(root)).isEqualTo(log.mark(30).digest());
+    }
+
+    @Test
+    void anAbandonedTimelineNamesTheNewestOne() throws Exception {
+        log = first.restartedAt(10, 12, random);
+        poll();
+        List<String> remarks = new ArrayList<>();
+        for (Path timeline : timelines()) {
+            new ReplayedBackups().ofFiles(timeline, new PastBackups.Wanted(PastPoint.LATEST, 0, remarks::add));
+        }
+
+        assertThat(remarks)
+                .filteredOn(remark -> remark.contains("rollback"))
+                .singleElement()
+                .asString()
+                .endsWith(timelines().get(1).getFileName().toString());
+    }
+
+    @Test
+    void aZxidIsRejectedBeforeAGapThatMayHideARollback() throws Exception {
+        // A second restart and later writes have removed every trace of the rollback.
+        log = first.restartedAt(10, 25, random).restartedAt(25, 30, random);
+        for (long session : new long[] {1, 11}) {
+            log = log.with(new Command.CloseSession(new SessionId(session), Command.CloseReason.CLIENT, 0));
+        }
+        Path directory = timelines().get(0);
+        Files.write(directory.resolve(BackupChain.name(first.mark(5))), first.full(5));
+        Files.write(directory.resolve(BackupChain.name(5, 20)), first.commands(5, 20));
+        Files.write(directory.resolve(BackupChain.name(log.mark(32))), log.full(32));
+
+        assertThatThrownBy(() -> zxidAt(new PastPoint(15, Long.MAX_VALUE)))
+                .hasMessageContainingAll("may name two states", "up to log entry 20");
+        assertThat(zxidAt(new PastPoint(Long.MAX_VALUE, first.mark(15).timeMs())))
+                .isEqualTo(15);
+        assertThat(zxidAt(new PastPoint(32, Long.MAX_VALUE))).isEqualTo(32);
+    }
+
+    private long zxidAt(PastPoint point) {
+        return new ReplayedBackups()
+                .ofFiles(root, new PastBackups.Wanted(point, 0, remark -> {}))
+                .zxid();
+    }
+
+    @Test
+    void aTenantThatArrivesInAGapIsNoRollback() throws Exception {
+        MachineState end = first.states().get(20);
+        ZnodePath top = new ZnodePath("/shop");
+        Znode foreign = Znode.created(NodeKind.PERSISTENT, SessionId.NONE, 0, Acl.OPEN, null, 7, end.timeMs() + 1);
+        Tenant tenant = new Tenant("shop", top, Tenant.Limits.NONE, false, MoveState.settled(1));
+        List<AccessEdit> edits = List.of(
+                new AccessEdit.AddRole(tenant.ownerRole()),
+                new AccessEdit.SetMode(top, PathMode.CLOSED),
+                new AccessEdit.SetTenant(tenant));
+        AccessTable policy = AccessTable.EMPTY.with(edits, 21);
+        Function<AccessTable, MachineState> later = access -> MachineState.restored(
+                end.tree().place(top, foreign), end.sessions(), end.quotas(), access, 22, end.timeMs() + 2, 2);
+
+        TimelineEnd before = TimelineEnd.of(first.mark(20), end);
+        assertThat(before.precedes(later.apply(policy))).isTrue();
+        assertThat(before.precedes(later.apply(AccessTable.EMPTY))).isFalse();
     }
 
     @Test

@@ -47,6 +47,18 @@ record ModelTimeline(List<MachineState> states, List<Batch> batches) {
         return new ModelTimeline(after, log);
     }
 
+    /** Appends a command a second later. */
+    ModelTimeline with(Command command) {
+        List<MachineState> after = new ArrayList<>(states);
+        List<Batch> log = new ArrayList<>(batches);
+        long timeMs = mark(last()).timeMs() + 1_000;
+        CommandEnvelope envelope = CommandEnvelope.ofEnsemble(command);
+        after.add(
+                CoordinationMachine.apply(states.get(last()), timeMs, envelope).next());
+        log.add(new Batch(timeMs, List.of(envelope)));
+        return new ModelTimeline(after, log);
+    }
+
     int last() {
         return batches.size();
     }

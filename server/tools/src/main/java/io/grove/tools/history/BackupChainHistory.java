@@ -31,6 +31,7 @@ public final class BackupChainHistory implements History {
     private final Path folder;
     private final Consumer<String> remarks;
     private @Nullable BackupIndex index;
+    private Optional<Mark> possibleFork = Optional.empty();
 
     /** Reads nothing yet. The remarks name files that were not used. */
     public BackupChainHistory(Path folder, Consumer<String> remarks) {
@@ -55,12 +56,38 @@ public final class BackupChainHistory implements History {
             files.strangers()
                     .forEach(file -> remarks.accept("grove: " + file + " is not read: it has an unknown name"));
             index = new BackupIndex(files, ensembleOf(files));
+            newerTimeline(index.ensemble)
+                    .ifPresent(newer -> remarks.accept("grove: a rollback has abandoned the timeline in " + folder
+                            + "; the newest one is in " + newer));
         }
         if (index.replay(begin(index, from, replay), replay)) {
             Optional<IOException> gap = index.gapAfter(replay.proven().orElseThrow());
             if (gap.isPresent()) {
                 throw gap.get();
             }
+        }
+    }
+
+    /** After a read, rejects a zxid that a later timeline may have used again. */
+    void requireUnambiguous(Moment moment) throws HistoryException {
+        Mark end = possibleFork.orElse(null);
+        if (end != null && moment.zxid() <= end.zxid()) {
+            throw new HistoryException(
+                    moment + " may name two states: all members were restarted in the gap after " + end + ", which may"
+                            + " hide a rollback. Give a time instead, which 'grove history list' shows, or copy the"
+                            + " files up to log entry " + end.index() + " into another directory",
+                    null);
+        }
+    }
+
+    private Optional<Path> newerTimeline(UUID ensemble) {
+        try {
+            Path own = folder.toRealPath();
+            Path newest = BackupChain.newestTimeline(own.resolve("..").normalize(), ensemble);
+            boolean isTimeline = BackupChain.ensembleOf(own).isPresent();
+            return Optional.of(newest).filter(other -> isTimeline && !other.equals(own));
+        } catch (IOException unlisted) {
+            return Optional.empty(); // A restore needs no access to the parent directory.
         }
     }
 
@@ -144,10 +171,11 @@ public final class BackupChainHistory implements History {
             }
             // The newest state is proven by the last mark. An earlier one may be on a timeline that was abandoned.
             if (mark != null && !from.equals(Moment.LATEST) && !known.isLinked(mark)) {
-                Optional<HistoryException> fork = new BackupSurvey(known, mark.index()).fork();
-                if (fork.isPresent()) {
-                    throw fork.get();
+                BackupSurvey survey = new BackupSurvey(known, mark.index());
+                if (survey.fork().isPresent()) {
+                    throw survey.fork().get();
                 }
+                possibleFork = possibleFork.or(survey::possibleFork);
             }
             Optional<Mark> base = known.begin(full, replay);
             if (base.isPresent()) {

@@ -18,6 +18,7 @@ public final class BackupSurvey {
     private final List<Range> covered = new ArrayList<>();
     private final List<String> gaps = new ArrayList<>();
     private Optional<HistoryException> fork = Optional.empty();
+    private Optional<Mark> possibleFork = Optional.empty();
     private @Nullable TimelineEnd end;
 
     /** All states from one mark to another can be restored. */
@@ -58,6 +59,11 @@ public final class BackupSurvey {
         return fork;
     }
 
+    /** The mark before the last gap that may hide a rollback. */
+    Optional<Mark> possibleFork() {
+        return possibleFork;
+    }
+
     private void replay(Full full) throws IOException {
         Replay replay = new Replay((mark, state) -> reached(mark, state, full), Replay.Progress.NONE);
         Optional<Mark> base = index.begin(full, replay);
@@ -75,8 +81,14 @@ public final class BackupSurvey {
     }
 
     private boolean reached(Mark mark, MachineState state, Full base) {
-        if (mark.index() == base.index() && end != null && !end.precedes(state)) {
-            forked(BackupIndex.mixed(mark + " does not descend from " + end.mark()));
+        if (mark.index() == base.index() && end != null) {
+            // Commands lead to every full backup, except to one with which the process has begun again.
+            boolean isBeginning = index.files.commands().stream().noneMatch(file -> file.last() == base.index());
+            if (!end.precedes(state)) {
+                forked(BackupIndex.mixed(mark + " does not descend from " + end.mark()));
+            } else if (isBeginning && !end.sharesMemberWith(state)) {
+                possibleFork = Optional.of(end.mark());
+            }
         }
         end = TimelineEnd.of(mark, state);
         return true;

@@ -33,8 +33,11 @@ final class Resolver {
         return state;
     }
 
-    /** Rejects a time that the log's clock does not reliably map to a zxid. The replay has ended at the mark. */
+    /** Rejects an ambiguous zxid, and a time that does not reliably map to one. The replay has ended at the mark. */
     static void requireReliable(History history, Moment moment, Mark reached) throws HistoryException {
+        if (history instanceof BackupChainHistory files) {
+            files.requireUnambiguous(moment);
+        }
         long timeMs = moment.timeMs();
         if (timeMs == Long.MAX_VALUE) {
             return;

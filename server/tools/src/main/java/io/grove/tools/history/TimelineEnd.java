@@ -34,11 +34,23 @@ record TimelineEnd(Mark mark, SessionTable sessions, MoveProgress move) {
         }
         for (TreeWalk walk = later.tree().walk(ZnodePath.ROOT); walk.advance(); ) {
             Znode znode = walk.znode();
-            if (isReused(znode.czxid(), znode.ctimeMs()) || isReused(znode.mzxid(), znode.mtimeMs())) {
+            if (later.access().isBeforeArrival(walk.path(), mark.zxid())) {
+                walk.skipDescendants(); // The tenant has arrived with the zxids and times of another ensemble.
+            } else if (isReused(znode.czxid(), znode.ctimeMs()) || isReused(znode.mzxid(), znode.mtimeMs())) {
                 return false;
             }
         }
         return true;
+    }
+
+    /** Whether a member has kept its session across the gap. A rollback of volumes restarts all members. */
+    boolean sharesMemberWith(MachineState later) {
+        for (Session session : later.sessions()) {
+            if (session.isInternal() && sessions.find(session.id()) != null) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private boolean isReused(long zxid, long timeMs) {
