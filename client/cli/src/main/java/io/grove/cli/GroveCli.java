@@ -56,7 +56,7 @@ public final class GroveCli implements ClientSource {
     /** Internal error. */
     public static final int INTERNAL = 4;
 
-    /** The ensemble works, but a member does not answer, or differs from the others. */
+    /** The ensemble works, but a member does not answer or differs from the others, or a check is incomplete. */
     public static final int DEGRADED = 5;
 
     /** Work is left undone because the reader of the output has gone. A shell reports SIGPIPE with this code. */

@@ -33,6 +33,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /**
@@ -113,7 +115,7 @@ final class DamagedDirectoriesTest {
             if ((needsDigests && !history.hasDigests()) || isTooForeign) {
                 return;
             }
-            boolean isCutCleanly = fault == Fault.TRUNCATE && (at == 16 || (at > 0 && bytes[at - 1] == 'B'));
+            boolean isCutCleanly = fault == Fault.TRUNCATE && (at <= LogFile.HEADER_BYTES || bytes[at - 1] == 'B');
             mayLackEnd |= file.isLog()
                     && file.last() == end
                     && (fault == Fault.OMIT || fault == Fault.ROLL_BACK || isCutCleanly);
@@ -240,6 +242,22 @@ final class DamagedDirectoriesTest {
         assertThat(runImport(without, backup, "--ignore-digest")).isZero();
         assertThat(znodes(read(backup)))
                 .isEqualTo(HISTORIES.get(6).at(HISTORIES.get(6).zxid(LENGTH)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0", "0, 7", "9, 0", "9, 16", "9, 100"})
+    void anEmptyNextLogLosesNothing(int snapshot, int bytes) throws IOException {
+        ZooKeeperHistory history = HISTORIES.get(0);
+        Path backup = folder.resolve("backup");
+        List<File> files = List.of(new File(false, snapshot, snapshot), new File(true, 1, 9));
+        Path data = history.write(folder.resolve("data"), 1, 9, history.contents(files));
+        Path empty = Files.write(data.resolve("version-2/log.10000000b"), Arrays.copyOf(history.log(10, 9), bytes));
+        assertThat(runImport(data, backup)).as("a log is missing before it").isEqualTo(GroveCli.REFUSED);
+
+        Files.move(empty, empty.resolveSibling("log.10000000a"));
+
+        assertThat(runImport(data, backup)).as(output::toString).isZero();
+        assertThat(znodes(read(backup))).isEqualTo(history.at(history.zxid(9)));
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -23,7 +24,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.ACL;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -136,8 +139,16 @@ final class LoneMoveTest {
             Files.writeString(
                     folder.resolve("zoo.cfg"),
                     line.formatted(1, FreePorts.next()) + line.formatted(2, FreePorts.next()));
-            assertThat(move(grove)).as("an ensemble of which nothing is known").isOne();
-            assertThat(output.toString()).contains("data directories of a majority");
+            assertThat(move(grove, "--json"))
+                    .as("an ensemble of which nothing is known")
+                    .isEqualTo(GroveCli.DEGRADED);
+            assertThat(output.toString()).contains("data directories of a majority", "\"error\":\"NOT_COMPARED\"");
+
+            Files.writeString(folder.resolve("zoo.cfg"), "dataDir=moved" + port);
+            try (Client client = new Client("127.0.0.1:" + grove.zookeeperPort("m1"))) {
+                client.zk.setACL("/a", Arrays.asList(new ACL(Perms.ADMIN, Ids.ANYONE_ID_UNSAFE)), -1);
+            }
+            assertThat(move(grove)).as("an unreadable znode").isEqualTo(GroveCli.DEGRADED);
         }
     }
 

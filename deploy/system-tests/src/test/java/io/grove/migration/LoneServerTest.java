@@ -2,16 +2,23 @@ package io.grove.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.awaitility.Awaitility.await;
 
 import io.grove.differential.EmbeddedZooKeeper;
+import io.grove.server.testing.TestEnsemble;
 import io.grove.testing.FreePorts;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Random;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.FourLetterWordMain;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,7 +28,11 @@ final class LoneServerTest {
     private Path folder;
 
     private static Source source(Path data, int port, boolean isDeclaredStopped) throws IOException {
-        ZooCfg config = ZooCfg.parse(Path.of("zoo.cfg"), "dataDir=%s\nclientPort=%d".formatted(data, port));
+        return source("dataDir=%s\nclientPort=%d".formatted(data, port), isDeclaredStopped);
+    }
+
+    private static Source source(String settings, boolean isDeclaredStopped) throws IOException {
+        ZooCfg config = ZooCfg.parse(Path.of("zoo.cfg"), settings);
         return new LoneServer(config, VoterSurvey.take(config), isDeclaredStopped, line -> {});
     }
 
@@ -61,6 +72,68 @@ final class LoneServerTest {
             write(server);
 
             assertThatIOException().isThrownBy(source::next).withMessageContaining("lacks writes");
+        }
+    }
+
+    @Test
+    void aDirectoryFromBeforeTheRestartOfTheOnlyVoterIsRejected() throws Exception {
+        ZooKeeperHistory history = new ZooKeeperHistory(new Random(0), 1, true, folder);
+        Map<String, byte[]> files = Map.of("snapshot.0", history.snapshot(0), "log.100000001", history.log(1, 5));
+        Path old = history.write(folder.resolve("old"), 1, 5, files);
+        Path live = history.write(folder.resolve("live"), 1, 5, files);
+        Files.writeString(live.resolve("version-2/acceptedEpoch"), "1");
+        try (LeadingZooKeeper server = LeadingZooKeeper.start(live)) {
+            await().atMost(TestEnsemble.LONG)
+                    .ignoreExceptions()
+                    .until(() -> FourLetterWordMain.send4LetterWord("127.0.0.1", server.clientPort(), "srvr")
+                            .contains("Zxid: 0x200000000"));
+            String lines = Files.readString(live.resolve("members"));
+            try (Source right = source(lines + "dataDir=" + live, false);
+                    Source wrong = source(lines + "dataDir=" + old, false)) {
+                assertThat(right.next()).singleElement().isInstanceOf(Source.Tree.class);
+                assertThatIOException().isThrownBy(wrong::next).withMessageContaining("lacks writes");
+            }
+        }
+    }
+
+    @Test
+    void withoutAReportedZxidTheLogsHaveToGrow() throws Exception {
+        ZooKeeperHistory history = new ZooKeeperHistory(new Random(0), 1, true, folder);
+        Map<String, byte[]> files = Map.of("snapshot.0", history.snapshot(0), "log.100000001", history.log(1, 5));
+        Path old = history.write(folder.resolve("old"), 1, 0, files);
+        Path live = history.write(folder.resolve("live"), 1, 0, files);
+        ServerSocket port = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+        Thread server = new Thread(() -> hangUp(port));
+        String settings = "secureClientPort=" + port.getLocalPort() + "\ndataDir=";
+        try (Source right = source(settings + live, false);
+                Source wrong = source(settings + old, false)) {
+            try (port) {
+                server.start();
+                right.next();
+                wrong.next();
+                assertThat(wrong.instruction()).startsWith("do not stop").contains("Write once", "--stopped");
+
+                history.write(live, 1, 0, Map.of("log.100000001", history.log(1, 6)));
+                right.next();
+                assertThat(right.instruction()).isEqualTo("stop ZooKeeper");
+            }
+            server.join();
+
+            assertThat(right.next()).isEmpty();
+            assertThat(right.next()).singleElement().isInstanceOf(Source.End.class);
+            assertThat(wrong.next()).isEmpty();
+            assertThatIOException().isThrownBy(wrong::next).withMessageContaining("reported no zxid");
+        }
+    }
+
+    /** Treats a question in plain text as a port with TLS does. */
+    private static void hangUp(ServerSocket port) {
+        try {
+            while (true) {
+                port.accept().close();
+            }
+        } catch (IOException closed) {
+            // The server has stopped.
         }
     }
 

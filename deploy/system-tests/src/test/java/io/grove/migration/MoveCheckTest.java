@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.regex.Pattern;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -97,6 +98,20 @@ final class MoveCheckTest {
         assertThat(config.get(ZooKeeperSettings.READ_ONLY)).isTrue();
         assertThat(config.get(SaslSettings.JAAS_FILE)).contains(folder.resolve("jaas.conf"));
         assertThat(config.get(SaslSettings.RULES)).isEqualTo("RULE:[1:$1@$0](.*@A\\.COM)s/@.*// DEFAULT");
+    }
+
+    @Test
+    void onlyADigestThatDiffersNeedsADecision() throws Exception {
+        Path data = folder.resolve("data");
+        ZooKeeperHistory without = new ZooKeeperHistory(new Random(0), 3, false, folder);
+        without.write(data, 1, 20, Map.of("snapshot.0", without.snapshot(0), "log.100000001", without.log(1, 20)));
+        assertThat(check("clientPort=2181\n")).as(out::toString).isZero();
+        assertThat(out.toString()).containsPattern("# Note: no digest .*grove import --ignore-digest");
+
+        ZooKeeperHistory with = new ZooKeeperHistory(new Random(0), 3, true, folder);
+        with.write(data, 1, 20, Map.of("log.100000001", with.log(1, 5), "log.200000001", with.log(15, 20)));
+        assertThat(check("clientPort=2181\n")).isEqualTo(GroveCli.REFUSED);
+        assertThat(out.toString()).containsPattern("# DECIDE: .*differs from ZooKeeper's digest");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
+import io.grove.migration.ZooKeeperHistory.File;
 import io.grove.server.testing.TestEnsemble;
 import io.grove.server.time.SystemTicker;
 import io.grove.testing.FreePorts;
@@ -12,11 +13,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The running servers say who votes, not the file. */
 final class VoterSurveyTest {
@@ -68,6 +73,33 @@ final class VoterSurveyTest {
 
             try (Source source = follow(voters, copies)) {
                 assertFails(source, "not copies");
+            }
+        }
+    }
+
+    /** Server 2 has no weight, so server 1 leads alone, but a proof needs both directories. */
+    @ParameterizedTest
+    @CsvSource({"3, do not stop ZooKeeper", "7, stop all servers"})
+    void aDirectoryCountsOnlyIfTheLogsOfTheNewestHaveItsEnd(int end, String advice, @TempDir Path folder)
+            throws Exception {
+        ZooKeeperHistory history = new ZooKeeperHistory(new Random(0), 1, true, folder);
+        List<File> purged = List.of(new File(false, 6, 6), new File(true, 5, 9));
+        Path live = history.write(folder.resolve("live"), 1, 9, history.contents(purged));
+        Files.writeString(live.resolve("version-2/acceptedEpoch"), "1");
+        Path down = history.write(folder.resolve("down"), 2, end, Map.of("log.100000001", history.log(1, end)));
+        String others = unused(2, "participant") + "group.1=1:2\nweight.1=1\nweight.2=0\n";
+        List<String> lines = new CopyOnWriteArrayList<>();
+        LeadingZooKeeper server = LeadingZooKeeper.start(live, others);
+        try (server) {
+            Voters voters = Voters.of(ZooCfg.read(live.resolve("zoo.cfg")));
+            FolderProof folders = FolderProof.of(List.of(ServerFolder.of(live), ServerFolder.of(down)), voters);
+            try (Source source = new FollowedEnsemble(
+                            voters, QuorumAccess.PLAIN, folders, Set.of(2L), new SystemTicker(), lines::add)
+                    .start()) {
+                await().atMost(TestEnsemble.LONG).until(() -> lines.toString().contains("which leads"));
+
+                assertThat(source.instruction()).startsWith(advice);
+                assertThat(lines.toString().contains(down + " does not count")).isEqualTo(end < 5);
             }
         }
     }

@@ -73,7 +73,7 @@ final class DataFolder {
         return (int) zxid == 0;
     }
 
-    /** Reads the logs that may have transactions after a zxid, and returns their last zxid; 0 without one. */
+    /** Reads the logs that may have transactions after a zxid, and returns the zxid that they reach, or 0. */
     static long readLogs(Path logs, long afterZxid, LogFile.EntryReader reader) throws IOException {
         List<Path> files = logsAfter(logs, afterZxid);
         long[] last = {0};
@@ -86,13 +86,20 @@ final class DataFolder {
                 last[0] = Math.max(last[0], LogFile.zxid(entry));
                 reader.take(entry);
             });
-            if (i + 1 == files.size() || zxid(files.get(i + 1), LOG) != last[0] + 1) {
+            // A crash or a full disk can leave the next log without transactions, and the last one without a header.
+            boolean continues = !hasFirst[0] && first == Math.max(last[0], afterZxid) + 1;
+            boolean isNext = continues || isEpochStart(first - 1);
+            boolean mayHideEnd = i + 1 == files.size()
+                    ? !isNext || Files.size(file) >= LogFile.HEADER_BYTES
+                    : zxid(files.get(i + 1), LOG) != last[0] + 1;
+            if (mayHideEnd) {
                 LogFile.requireEnd(file, end);
             }
-            // A crash can leave the next log without transactions.
-            boolean isNext = first == Math.max(last[0], afterZxid) + 1 || isEpochStart(first - 1);
             if (!hasFirst[0] && !(isNext && end == LogFile.HEADER_BYTES)) {
                 throw new IOException(file + " lacks its first transaction: restore it, or remove it if it is a copy");
+            }
+            if (continues) {
+                last[0] = first - 1;
             }
         }
         return last[0];

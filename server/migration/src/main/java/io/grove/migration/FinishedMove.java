@@ -23,13 +23,28 @@ final class FinishedMove {
 
     private FinishedMove() {}
 
-    /** Compares the Grove whose move has finished at this zxid with the whole tree and the end of a source. */
-    static void compare(ClientConfig grove, long zxid, List<Source.Item> source) throws IOException {
+    /** The given ZooKeeper is not the one that has moved, or has run since. Other failures leave that open. */
+    static final class Mismatch extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        Mismatch(String sign) {
+            super(sign + ": that is another ZooKeeper, or it has started again");
+        }
+    }
+
+    /**
+     * Compares the Grove whose move has finished at this zxid with the whole tree and the end of a source.
+     *
+     * @param isPartial whether the directory of some voter is missing
+     */
+    static void compare(ClientConfig grove, long zxid, List<Source.Item> source, boolean isPartial) throws IOException {
         ForeignTree tree = ((Source.Tree) source.get(0)).tree();
         long last = ((Source.End) source.get(1)).seenZxid(tree.zxid());
         if (last != zxid) {
-            throw new IOException("the given data ends at 0x%x: that is another ZooKeeper, or it has started again%s"
-                    .formatted(last, last < zxid ? ", or the data directory of its last leader is missing" : ""));
+            String sign = "the given data ends at 0x" + Long.toHexString(last);
+            throw last < zxid && isPartial
+                    ? new IOException(sign + ": give the data directory of the last leader, too")
+                    : new Mismatch(sign);
         }
         try (GroveReader reader = Grove.reader(grove);
                 CheckedScan scan = new CheckedScan(
@@ -39,7 +54,7 @@ final class FinishedMove {
                 if (znode.stat().czxid() <= zxid
                         && !OWN.contains(znode.path())
                         && !agrees(znode, tree.find(znode.path()), zxid)) {
-                    throw new IOException(znode.path() + " differs from the given data: that is another ZooKeeper");
+                    throw new Mismatch(znode.path() + " differs from the given data");
                 }
             }
             if (!scan.gaps().outsideTheSystem().missing().isEmpty()) {

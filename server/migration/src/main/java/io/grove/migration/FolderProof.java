@@ -39,16 +39,22 @@ record FolderProof(SortedMap<Long, ServerFolder> folders) {
         return !voters.mayCommitWithout(folders.keySet());
     }
 
-    /** Rejects the directories if one has a damaged log, or none has a zxid that ZooKeeper has committed. */
-    void requireReach(long zxid) throws IOException {
-        long last = 0;
+    /**
+     * Whether enough directories would count if the servers stopped now.
+     *
+     * @throws IOException if one has a damaged log, or none has this zxid, which ZooKeeper has committed
+     */
+    boolean canProve(Voters voters, long zxid, Consumer<String> progress) throws IOException {
+        // The logs grow, so all ends are read before any is searched for.
+        List<Extent> extents = new ArrayList<>();
         for (ServerFolder folder : folders.values()) {
-            last = Math.max(last, folder.extent().zxid());
+            extents.add(folder.extent());
         }
-        if (last < zxid && !DataFolder.isEpochStart(zxid)) {
+        if (extents.stream().noneMatch(extent -> extent.reaches(zxid))) {
             throw new IOException("the data directories " + folders.values() + " lack writes that ZooKeeper has"
                     + " committed: give those in which the servers write, not copies");
         }
+        return !voters.mayCommitWithout(agreeing(extents, voters, progress).keySet());
     }
 
     /**
@@ -65,12 +71,15 @@ record FolderProof(SortedMap<Long, ServerFolder> folders) {
                 progress.accept("not using " + folder + ": " + damaged.getMessage());
             }
         }
-        List<Extent> newest = newest(extents);
-        Map<Long, Extent> agreeing = agreeing(newest, extents, voters);
-        List<Extent> usable = newest.stream().filter(agreeing::containsValue).toList();
+        Map<Long, Extent> agreeing = agreeing(extents, voters, progress);
+        if (voters.mayCommitWithout(agreeing.keySet())) {
+            throw new IOException("too few directories agree on one history; the others are damaged, outdated or from"
+                    + " another ensemble. Start ZooKeeper and repeat the command");
+        }
+        List<Extent> usable =
+                newest(extents).stream().filter(agreeing::containsValue).toList();
         Extent best = usable.get(0);
-        // The zxid with which an epoch begins is in no log.
-        if (best.epoch() < epoch || (best.zxid() < zxid && !DataFolder.isEpochStart(zxid))) {
+        if (best.epoch() < epoch || !best.reaches(zxid)) {
             throw new IOException(
                     "the folders end at zxid 0x" + Long.toHexString(best.zxid()) + ", but ZooKeeper has committed 0x"
                             + Long.toHexString(zxid) + ": they are old copies, or of other servers");
@@ -102,11 +111,12 @@ record FolderProof(SortedMap<Long, ServerFolder> folders) {
                 .toList();
     }
 
-    /** Enough servers whose last transaction is in one of the newest logs: zxids alone do not tell ensembles apart. */
-    private static Map<Long, Extent> agreeing(List<Extent> newest, List<Extent> all, Voters voters)
+    /** The servers whose last transaction is in one of the newest logs: zxids alone do not tell ensembles apart. */
+    private static Map<Long, Extent> agreeing(List<Extent> all, Voters voters, Consumer<String> progress)
             throws IOException {
-        for (Extent one : newest) {
-            Map<Long, Extent> servers = new TreeMap<>();
+        Map<Long, Extent> servers = new TreeMap<>();
+        for (Extent one : newest(all)) {
+            servers.clear();
             for (Extent other : all) {
                 if (other.last().equals(one.last())
                         || one.folder().has(other.last().array())) {
@@ -114,11 +124,14 @@ record FolderProof(SortedMap<Long, ServerFolder> folders) {
                 }
             }
             if (!voters.mayCommitWithout(servers.keySet())) {
-                return servers;
+                break;
             }
         }
-        throw new IOException("too few directories agree on one history; the others are damaged, outdated or from"
-                + " another ensemble. Start ZooKeeper and repeat the command");
+        all.stream()
+                .filter(extent -> !servers.containsValue(extent))
+                .forEach(extent -> progress.accept(
+                        extent.folder() + " does not count: its last transaction is not in the newest logs"));
+        return servers;
     }
 
     /** The first tree without a doubt, or else one whose doubt the move reports or is told to ignore. */

@@ -162,7 +162,9 @@ final class FollowedEnsemble implements Source, ServerMonitor.Listener, LeaderLi
     /** A majority has logged each commit. Old or damaged logs would otherwise be noticed only during the outage. */
     private void checkFolders() {
         try {
-            folders.requireReach(zxid);
+            if (!folders.canProve(voters, zxid, progress)) {
+                standing.discountFolders();
+            }
         } catch (IOException e) {
             backlog.fail(e);
         }

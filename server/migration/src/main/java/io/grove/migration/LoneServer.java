@@ -35,11 +35,12 @@ final class LoneServer implements Source {
     private long zxid = -1;
     private boolean wasStopped;
     private boolean hasFailed;
+    private boolean hasGrown;
 
     // What the server has said of itself.
     private boolean wasSeenRunning;
     private boolean isStandalone;
-    private long reportedZxid;
+    private long reportedZxid = -1;
 
     /** The server with this configuration, which has to be on this machine. */
     LoneServer(ZooCfg config, VoterSurvey survey, boolean isDeclaredStopped, Consumer<String> progress)
@@ -87,7 +88,7 @@ final class LoneServer implements Source {
             }
             ForeignTree tree = tree();
             zxid = tree.zxid();
-            requireSameServer(false);
+            requireSameServer();
             return List.of(new Tree(tree));
         }
         if (closed.await(LOOK_EVERY_MS, TimeUnit.MILLISECONDS)) {
@@ -99,6 +100,7 @@ final class LoneServer implements Source {
             for (byte[] entry : folder.after(zxid)) {
                 items.add(new Transaction(entry));
                 zxid = LogFile.zxid(entry);
+                hasGrown = true;
             }
             hasFailed = false;
         } catch (IOException e) {
@@ -109,9 +111,13 @@ final class LoneServer implements Source {
             hasFailed = true;
             return List.of();
         }
-        requireSameServer(!items.isEmpty());
+        requireSameServer();
         // A server that ends in order closes its port first, and its connections a moment later.
         if (isStopped && wasStopped && items.isEmpty()) {
+            if (lacksEvidence()) {
+                throw new IOException("the server reported no zxid, and the logs in " + folder + " did not grow. If"
+                        + " that is the directory in which it wrote, repeat the command with --stopped");
+            }
             items.add(end());
         }
         wasStopped = isStopped;
@@ -119,15 +125,22 @@ final class LoneServer implements Source {
     }
 
     /** The directory has to have all that the server has reported, and grow only while the server is seen to run. */
-    private void requireSameServer(boolean hasGrown) throws IOException {
+    private void requireSameServer() throws IOException {
         if (hasGrown && !wasSeenRunning) {
             throw new IOException("the logs in " + folder + " grow, so the server is not stopped. Run this command"
                     + " where it reaches the server's client port");
         }
-        if (reportedZxid > zxid && !DataFolder.isEpochStart(reportedZxid)) {
+        // No log has the zxid with which an epoch begins, but a voter stores the epoch.
+        boolean hasEpoch = isStandalone || (reportedZxid >>> Integer.SIZE) <= folder.epoch();
+        if (reportedZxid > zxid && !(DataFolder.isEpochStart(reportedZxid) && hasEpoch)) {
             throw new IOException(folder + " lacks writes of the server at " + address
                     + ": give the configuration with the directory in which that server writes");
         }
+    }
+
+    /** Whether a server has run, and nothing shows that the directory is more than an old copy. */
+    private boolean lacksEvidence() {
+        return wasSeenRunning && reportedZxid < 0 && !hasGrown;
     }
 
     /** Reads the directory, unless it may be that of one server among several. */
@@ -157,7 +170,7 @@ final class LoneServer implements Source {
     /** The whole tree and the end, for the comparison with a move that has finished. */
     List<Item> whole() throws IOException {
         if (!isStopped()) {
-            throw new IOException(address + " is open: that is another ZooKeeper, or it has started again");
+            throw new FinishedMove.Mismatch(address + " is open");
         }
         return List.of(new Tree(tree()), end());
     }
@@ -180,7 +193,7 @@ final class LoneServer implements Source {
         if (answer.contains("-grove,")) {
             return true; // A member has taken over the port.
         }
-        wasSeenRunning |= answer.matches("(?is).*zookeeper.*");
+        wasSeenRunning |= answer.matches("(?is).*(zookeeper|srvr is not executed).*");
         Matcher report = REPORT.matcher(answer);
         if (report.find()) {
             reportedZxid = Long.parseUnsignedLong(report.group(1), 16);
@@ -194,7 +207,13 @@ final class LoneServer implements Source {
 
     @Override
     public String instruction() {
-        return wasStopped ? "" : "stop ZooKeeper";
+        if (wasStopped) {
+            return "";
+        }
+        return lacksEvidence()
+                ? "do not stop ZooKeeper yet: it reports no zxid, so " + folder + " may be an old copy. Write once, or"
+                        + " add a clientPort that answers srvr, or stop it and repeat the command with --stopped"
+                : "stop ZooKeeper";
     }
 
     @Override

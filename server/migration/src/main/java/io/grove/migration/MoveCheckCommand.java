@@ -14,6 +14,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -102,7 +103,13 @@ public final class MoveCheckCommand extends BaseCommand {
             advice.remark("the data was not read, so heap and sizes may be too small");
         } else {
             ForeignTree tree = read(snapshots, logs != null ? logs : data != null ? data : named.logs());
-            tree.digest().doubt().ifPresent(doubt -> advice.decide("a move from this directory would fail: " + doubt));
+            Optional<String> doubt = tree.digest().doubt();
+            if (tree.digest().differs()) {
+                advice.decide("grove move and grove import would reject this directory: " + doubt.orElseThrow());
+            } else if (doubt.isPresent()) {
+                advice.remark("no digest confirms the logs across an election. grove move needs none while it follows"
+                        + " a leader; this directory needs grove move --ignore-digest or grove import --ignore-digest");
+            }
             Remarks.aboutAdministrators(tree).ifPresent(advice::step);
             needs.measure(tree);
         }

@@ -37,7 +37,8 @@ import picocli.CommandLine.Parameters;
             "",
             "The command changes nothing in ZooKeeper, and can be repeated after any failure. 'grove move-check' prints"
                     + " the settings that the members need.",
-            "Exit codes: 0 Grove serves, 1 refused, 2 usage, 3 no connection to Grove."
+            "Exit codes: 0 Grove serves, 1 refused, 2 usage, 3 no connection to Grove, 5 Grove serves since an earlier"
+                    + " move, but the data could not be compared: do not start ZooKeeper."
         })
 public final class MoveCommand extends BaseCommand {
     @Parameters(
@@ -88,13 +89,7 @@ public final class MoveCommand extends BaseCommand {
             requireUsage(survey.voters());
             MoveCalls.Progress before = steps.ask(connection.waiting());
             if (before.isFinished()) {
-                requireMoved(config, survey, before.sourceZxid());
-                String text = "A move into this ensemble has finished already, at ZooKeeper's zxid 0x%x;"
-                        + " nothing was copied now. Grove agrees with the given data.";
-                JsonLine fields =
-                        new JsonLine().put("zxid", before.sourceZxid()).put("finished_before", true);
-                output.output().result(fields, before.sourceZxid(), text.formatted(before.sourceZxid()));
-                return 0;
+                return reportFinished(config, survey, before.sourceZxid());
             }
             try (Source source = source(config, survey, ticker)) {
                 say(new Move(steps, !isDigestIgnored, ticker, this::printRemark).run(source));
@@ -123,34 +118,47 @@ public final class MoveCommand extends BaseCommand {
     }
 
     /** A move has finished. That is no success for another ZooKeeper, or for one that has started again. */
-    private void requireMoved(ZooCfg config, VoterSurvey survey, long zxid) throws IOException {
+    private int reportFinished(ZooCfg config, VoterSurvey survey, long zxid) throws IOException {
         printRemark("Grove serves since an earlier move. Do not start the ZooKeeper from which it has moved");
+        String finished = "a move into this ensemble has finished at ZooKeeper's zxid 0x%x, but ".formatted(zxid);
         try {
-            List<Source.Item> data = stoppedData(config, survey);
-            if (!isDigestIgnored && data.get(0) instanceof Source.Tree whole) {
-                whole.tree().digest().requireNoDoubt();
-            }
-            FinishedMove.compare(connection.configWithoutSession(), zxid, data);
-        } catch (IOException e) {
-            throw new IOException(
-                    "a move into this ensemble has finished at ZooKeeper's zxid 0x" + Long.toHexString(zxid) + ", but "
-                            + e.getMessage() + ". Nothing was copied",
-                    e);
+            compare(config, survey, zxid);
+        } catch (FinishedMove.Mismatch e) {
+            throw new IOException(finished + e.getMessage() + ". Nothing was copied", e);
+        } catch (IOException | GroveException | IllegalArgumentException e) {
+            String reason = e.getMessage() + (e instanceof AccessDeniedException ? " is not readable" : "");
+            output.output().failure("NOT_COMPARED", finished + reason + ". Nothing was copied", Optional.empty());
+            return GroveCli.DEGRADED;
         }
+        String text = "A move into this ensemble has finished already, at ZooKeeper's zxid 0x%x;"
+                + " nothing was copied now. Grove agrees with the given data.";
+        output.output()
+                .result(new JsonLine().put("zxid", zxid).put("finished_before", true), zxid, text.formatted(zxid));
+        return 0;
     }
 
-    private List<Source.Item> stoppedData(ZooCfg config, VoterSurvey survey) throws IOException {
+    private void compare(ZooCfg config, VoterSurvey survey, long zxid) throws IOException {
         if (survey.isAnyRunning()) {
-            throw new IOException("a server runs: that is another ZooKeeper, or it has started again");
+            throw new FinishedMove.Mismatch("a server runs");
         }
-        if (survey.voters().isLone()) {
-            return new LoneServer(config, survey, false, this::printRemark).whole();
+        Voters voters = survey.voters();
+        List<Source.Item> data;
+        boolean isPartial = false;
+        if (voters.isLone()) {
+            data = new LoneServer(config, survey, false, this::printRemark).whole();
+        } else {
+            FolderProof folders = folders(config, voters);
+            if (!folders.isEnoughFor(voters)) {
+                throw new IOException(
+                        "its data can be compared only with the data directories of a majority: give them");
+            }
+            data = folders.rest(voters, -1, 0, this::printRemark);
+            isPartial = folders.folders().size() < voters.servers().size();
         }
-        FolderProof folders = folders(config, survey.voters());
-        if (!folders.isEnoughFor(survey.voters())) {
-            throw new IOException("its data can be compared only with the data directories of a majority: give them");
+        if (!isDigestIgnored && data.get(0) instanceof Source.Tree whole) {
+            whole.tree().digest().requireNoDoubt();
         }
-        return folders.rest(survey.voters(), -1, 0, this::printRemark);
+        FinishedMove.compare(connection.configWithoutSession(), zxid, data, isPartial);
     }
 
     private Source source(ZooCfg config, VoterSurvey survey, Ticker ticker) throws IOException {

@@ -65,7 +65,12 @@ final class ServerFolder {
     }
 
     /** How far the files of a server reach. The last transaction is empty if its logs have none. */
-    record Extent(ServerFolder folder, long epoch, long zxid, ByteBuffer last) {}
+    record Extent(ServerFolder folder, long epoch, long zxid, ByteBuffer last) {
+        /** The zxid with which an epoch begins is in no log. */
+        boolean reaches(long committed) {
+            return zxid >= committed || (DataFolder.isEpochStart(committed) && epoch >= (committed >>> Integer.SIZE));
+        }
+    }
 
     Extent extent() throws IOException {
         long snapshot = DataFolder.newestSnapshotZxid(paths.snapshots());

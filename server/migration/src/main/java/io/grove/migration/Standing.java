@@ -18,7 +18,6 @@ final class Standing {
     private static final String STOP_REST = "stop the rest of ZooKeeper now";
 
     private final Voters voters;
-    private final boolean hasEnoughFolders;
     private final Map<Long, ServerMonitor.State> states = new HashMap<>();
     private final Set<Long> seenRunning = new HashSet<>();
     /** The servers that have answered, and have neither hung up nor refused a connection since. */
@@ -28,6 +27,7 @@ final class Standing {
     /** The server at the other end of the link, which has caught up; -1 without one. */
     private long leader = -1;
 
+    private boolean hasEnoughFolders;
     private boolean wasLinked;
     private boolean getsProposals;
     /** Rises when the earlier marks no longer prove anything. */
@@ -48,6 +48,11 @@ final class Standing {
         this.voters = voters;
         this.declared = new HashSet<>(declared);
         hasEnoughFolders = !voters.mayCommitWithout(withFolders);
+    }
+
+    /** Too few of the directories count, so no advice may rely on them. */
+    synchronized void discountFolders() {
+        hasEnoughFolders = false;
     }
 
     /** Returns whether the server's state is another than before. */

@@ -26,6 +26,7 @@ final class TreeDigest {
     private long asciiSum;
 
     private Optional<String> doubt = Optional.empty();
+    private boolean differs;
 
     /** Counts a new or changed znode. */
     void update(String path, ForeignZnode znode) {
@@ -43,7 +44,8 @@ final class TreeDigest {
 
     /** Compares the tree with the digest that ZooKeeper had at a zxid. */
     void compare(long zxid, long digest) {
-        doubt = digest == sum || digest == asciiSum
+        differs = digest != sum && digest != asciiSum;
+        doubt = !differs
                 ? Optional.empty()
                 : Optional.of("at zxid 0x" + Long.toHexString(zxid) + " the tree differs from ZooKeeper's digest: data"
                         + " is missing, or from another ensemble. Use another server's directory. If the servers count"
@@ -59,6 +61,11 @@ final class TreeDigest {
     /** Why the tree may differ from ZooKeeper's, and what to do. */
     Optional<String> doubt() {
         return doubt;
+    }
+
+    /** Whether the doubt comes from a digest that differs, not from one that is missing. */
+    boolean differs() {
+        return differs;
     }
 
     void requireNoDoubt() throws IOException {
