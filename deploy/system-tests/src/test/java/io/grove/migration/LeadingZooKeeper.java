@@ -1,5 +1,6 @@
 package io.grove.migration;
 
+import io.grove.differential.EmbeddedZooKeeper;
 import io.grove.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +17,8 @@ final class LeadingZooKeeper extends QuorumPeerMain implements AutoCloseable {
 
     static {
         System.setProperty("zookeeper.admin.enableServer", "false");
+        // The first server in a process reads this for all later ones.
+        System.setProperty("zookeeper.DigestAuthenticationProvider.superDigest", EmbeddedZooKeeper.SUPER_DIGEST);
     }
 
     private LeadingZooKeeper(Path folder, String others) throws IOException, QuorumPeerConfig.ConfigException {
