@@ -23,6 +23,11 @@ public final class EmbeddedZooKeeper implements WireServer, AutoCloseable {
     private final ServerCnxnFactory connections;
 
     static {
+        setProperties();
+    }
+
+    /** ZooKeeper reads some of them only once, so every test calls this before it loads a class of the server. */
+    public static void setProperties() {
         System.setProperty("zookeeper.forceSync", "no");
         System.setProperty("zookeeper.snapCount", "100000000");
         System.setProperty("zookeeper.preAllocSize", "1024");

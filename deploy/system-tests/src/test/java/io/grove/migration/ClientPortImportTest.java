@@ -50,6 +50,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Copies of a real ZooKeeper through its client port. */
 final class ClientPortImportTest {
+    static {
+        EmbeddedZooKeeper.setProperties();
+    }
+
     @TempDir
     private Path folder;
 

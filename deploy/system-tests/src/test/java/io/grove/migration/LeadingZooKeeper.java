@@ -11,6 +11,10 @@ import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 
 /** An ensemble of one ZooKeeper in this process, which leads and takes observers, unlike one that stands alone. */
 final class LeadingZooKeeper extends QuorumPeerMain implements AutoCloseable {
+    static {
+        EmbeddedZooKeeper.setProperties();
+    }
+
     private final int clientPort = FreePorts.next();
     private final int quorumPort = FreePorts.next();
     private final Thread runner;

@@ -31,6 +31,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** ACLs that ZooKeeper has lost, that are empty, or that lock Grove's commands out. */
 final class LostAclTest {
+    static {
+        EmbeddedZooKeeper.setProperties();
+    }
+
     private static final List<ACL> NOBODY = List.of(new ACL(0, Ids.ANYONE_ID_UNSAFE));
 
     @TempDir

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.grove.differential.EmbeddedZooKeeper;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -26,6 +27,10 @@ import org.xerial.snappy.SnappyOutputStream;
 
 /** What ZooKeeper and its library of Snappy write. */
 final class SnappyStreamTest {
+    static {
+        EmbeddedZooKeeper.setProperties();
+    }
+
     private final Random random = new Random(1);
 
     /** Noise, runs and repetitions from near and far, for all kinds of elements of a block. */

@@ -2,6 +2,7 @@ package io.grove.migration;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.grove.differential.EmbeddedZooKeeper;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,6 +36,10 @@ import org.apache.zookeeper.txn.TxnHeader;
 
 /** Random transactions in ZooKeeper's own tree, which is the model, and the files that its servers would have. */
 final class ZooKeeperHistory {
+    static {
+        EmbeddedZooKeeper.setProperties();
+    }
+
     static final int LENGTH = 40;
     static final int PADDING_BYTES = 200;
 
