@@ -1,6 +1,7 @@
 package io.grove.cli;
 
 import io.grove.client.ClientConfig;
+import io.grove.client.GroveException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,7 +28,15 @@ public interface TenantMoves {
     Arrival restore(Path file, ClientConfig destination) throws IOException, InterruptedException;
 
     /** Checks both ensembles, freezes the tenant, copies it, and serves it at the destination. */
-    Arrival move(ClientConfig source, ClientConfig destination, Options options) throws InterruptedException;
+    Arrival move(ClientConfig source, ClientConfig destination) throws InterruptedException;
+
+    /** The same with options, which an implementation need not support. */
+    default Arrival move(ClientConfig source, ClientConfig destination, Options options) throws InterruptedException {
+        if (options.isDryRun()) {
+            throw new GroveException(GroveException.Reason.UNIMPLEMENTED, "this program has no dry run");
+        }
+        return move(source, destination);
+    }
 
     /**
      * Deletes a tenant that has moved, or an incomplete copy; if it is forced, any frozen tenant. Returns whether there

@@ -84,7 +84,7 @@ class ArchitectureTest {
 
     /** The adapters of the tools, which have no packages of their own. */
     private static final String ADAPTER_CLASSES =
-            "io\\.grove\\.(tools|migration)\\b.*\\b(HistoryCalls|TenantCalls|MoveCalls|SnappyStream)\\b.*";
+            "io\\.grove\\.(tools|migration)\\b.*\\b(HistoryCalls|ClientValues|TenantCalls|MoveCalls|SnappyStream)\\b.*";
 
     /** The packages below the server's own, from the highest layer to the lowest. */
     private static final List<String[]> SERVER_LAYERS = List.of(

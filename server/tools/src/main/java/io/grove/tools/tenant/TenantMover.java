@@ -68,6 +68,11 @@ public final class TenantMover implements TenantMoves {
     }
 
     @Override
+    public Arrival move(ClientConfig source, ClientConfig destination) throws InterruptedException {
+        return move(source, destination, new Options(false, false, progress));
+    }
+
+    @Override
     public Arrival move(ClientConfig source, ClientConfig destination, Options options) throws InterruptedException {
         try (TenantCalls from = new TenantCalls(source);
                 TenantCalls to = new TenantCalls(destination)) {
