@@ -65,6 +65,7 @@ final class Chores implements AutoCloseable {
         RatisSettings.Storage storage = settings.storage();
         DiskPressure pressure = new DiskPressure(storage.disk(), division, member.snapshots());
         disk = new DiskMonitor(storage.disk(), storage.folder(), member, pressure, failStop);
+        machine.beforeFlush(disk::beforeFlush);
         lock = new RatisMutexMonitor(division, (int) (LOCK_HELD_MS / CHORES_MS), disk::stalledMs, failStop);
         round = List.of(
                 this::commitWhatWasKnown,

@@ -5,7 +5,6 @@ import io.grove.ratis.folder.RatisSettings;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Path;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +26,6 @@ final class DiskMonitor implements AutoCloseable {
     private static final long PROBE_MS_MAX = 1_000;
     private static final long LOOK_MS_MAX = 500;
     private static final long CLOSE_MS = 2_000;
-    private static final long GROWTH_BYTES = 2 << 20;
 
     private final RatisSettings.Disk settings;
     private final Path folder;
@@ -41,7 +39,6 @@ final class DiskMonitor implements AutoCloseable {
     private volatile boolean isStarted;
     private volatile long stalledMs;
     private final AtomicLong stalls = new AtomicLong();
-    private final AtomicLong grownBytes = new AtomicLong();
 
     // Used by the watching thread only.
     private long probesSeen;
@@ -62,8 +59,11 @@ final class DiskMonitor implements AutoCloseable {
 
     /** How the disk monitor frees space. */
     interface Space {
-        /** Whether optional files have to be released. */
-        boolean isLow(FileStore volume) throws IOException;
+        /** Whether optional files have to be released with this many free bytes. */
+        boolean isLow(long freeBytes);
+
+        /** Waits while the log would take the space that a running snapshot still needs. */
+        void awaitRoom(long freeBytes) throws IOException;
 
         /** Releases as many optional files as needed. */
         void release(FileStore volume);
@@ -89,18 +89,10 @@ final class DiskMonitor implements AutoCloseable {
         LOG.debug("event=disk_watched by={},{}", probing, looking);
     }
 
-    /** Counts an applied entry. Large writes can fill the volume between two periodic probes. */
-    void logGrew(int bytes) {
-        long before = grownBytes.getAndAdd(bytes);
-        if (before < GROWTH_BYTES && before + bytes >= GROWTH_BYTES) {
-            try {
-                prober.execute(() -> {
-                    grownBytes.set(0);
-                    probe.runIfLow();
-                });
-            } catch (RejectedExecutionException closed) {
-                LOG.debug("event=disk_not_probed", closed);
-            }
+    /** Runs on the thread that writes the log, because large writes can fill the volume between two periodic probes. */
+    void beforeFlush() {
+        if (isStarted) {
+            probe.beforeFlush(prober);
         }
     }
 

@@ -2,6 +2,7 @@ package io.grove.ratis;
 
 import io.grove.ratis.folder.LogFiles;
 import io.grove.ratis.folder.RatisSettings;
+import io.grove.ratis.folder.SnapshotFiles;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.util.concurrent.CompletableFuture;
@@ -13,7 +14,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Releases the optional files of a running member while its volume is nearly full: history, retained log, old
  * snapshots, and last the {@link RatisSettings.Disk#lastReserve}. {@link StartSpace} does the same before the start.
- * Used by the thread of the {@link DiskProbe}.
+ * Only the thread of the {@link DiskProbe} releases files.
  */
 final class DiskPressure implements DiskMonitor.Space {
     private static final Logger LOG = LoggerFactory.getLogger(DiskPressure.class);
@@ -34,8 +35,21 @@ final class DiskPressure implements DiskMonitor.Space {
 
     /** Pressure begins while the next snapshot still fits, because the log cannot be purged without one. */
     @Override
-    public boolean isLow(FileStore volume) throws IOException {
-        return volume.getUsableSpace() < 2 * settings.freeBytesMin() + snapshotBytes();
+    public boolean isLow(long freeBytes) {
+        return freeBytes < 2 * settings.freeBytesMin() + snapshotBytes();
+    }
+
+    /** To Ratis this is a slow disk, so it applies backpressure to a leader's clients, and to a follower's leader. */
+    @Override
+    public void awaitRoom(long freeBytes) throws IOException {
+        CompletableFuture<Void> writing = snapshots.writing();
+        if (!writing.isDone()) {
+            long written =
+                    SnapshotFiles.temporaryBytes(snapshots.history().files().snapshots());
+            if (freeBytes - Math.max(0, snapshotBytes() - written) < settings.freeBytesMin() / 4 * 3) {
+                writing.join();
+            }
+        }
     }
 
     private boolean isSnapshotUrgent(FileStore volume) throws IOException {
@@ -50,15 +64,13 @@ final class DiskPressure implements DiskMonitor.Space {
     @Override
     public void release(FileStore volume) {
         try {
-            if (isLow(volume)) {
+            if (isLow(volume.getUsableSpace())) {
                 snapshots.history().prune(Long.MIN_VALUE);
             }
-            if (isLow(volume) && division.getInfo().isAlive()) {
+            if (isLow(volume.getUsableSpace()) && division.getInfo().isAlive()) {
                 releaseCovered();
                 releaseUncovered(volume);
             }
-            // Writes would otherwise take the space that the rest of the snapshot needs.
-            snapshots.limitLogWhileWriting(isSnapshotUrgent(volume) ? settings.freeBytesMin() / 8 : Long.MAX_VALUE);
             isFailing = false;
         } catch (IOException | RuntimeException e) {
             if (!isFailing) {
@@ -92,12 +104,12 @@ final class DiskPressure implements DiskMonitor.Space {
         if (freed > 0 && snapshots.isPaused()) {
             needed += snapshotBytes();
         } else if (freed > (isSnapshotUrgent(volume) ? 0 : snapshotBytes())) {
-            needed /= 2;
+            needed /= 3;
             CompletableFuture<Long> unused = snapshots.request();
         }
         long missing = needed - volume.getUsableSpace();
         if (missing > 0) {
-            settings.lastReserve().accept(missing);
+            settings.lastReserve().release(0, missing);
         }
     }
 

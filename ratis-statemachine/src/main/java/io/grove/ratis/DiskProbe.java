@@ -6,6 +6,9 @@ import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -20,6 +23,8 @@ final class DiskProbe {
      */
     private static final int END_FRACTION = 4;
 
+    private static final long CHANGE_BYTES = 1 << 20;
+
     private final RatisSettings.Disk settings;
     private final Path folder;
     private final DiskMonitor.Member member;
@@ -29,10 +34,14 @@ final class DiskProbe {
     private volatile boolean isProbing;
     private final AtomicLong probes = new AtomicLong();
     private volatile long freeBytes = -1;
+    private final AtomicBoolean isRequested = new AtomicBoolean();
+    private volatile @Nullable FileStore store;
 
     // Used by the probing thread only.
     private boolean isSpaceReported;
-    private @Nullable FileStore store;
+
+    // Used by the log's thread only.
+    private long freeAtRequest;
 
     DiskProbe(
             RatisSettings.Disk settings,
@@ -49,6 +58,7 @@ final class DiskProbe {
 
     void run() {
         isProbing = true;
+        isRequested.set(false);
         try {
             space.release(store());
             member.memory().write(folder);
@@ -68,14 +78,20 @@ final class DiskProbe {
         }
     }
 
-    /** Does not sync to disk while there is enough space. */
-    void runIfLow() {
+    /** Requests an early probe if space is low and has changed since the last request, and holds the log back. */
+    void beforeFlush(Executor prober) {
         try {
-            if (space.isLow(store())) {
-                run();
+            long free = store().getUsableSpace();
+            if (!space.isLow(free)) {
+                return;
             }
-        } catch (IOException e) {
-            LOG.debug("event=disk_not_probed", e); // The periodic probe reports it.
+            if (Math.abs(freeAtRequest - free) >= CHANGE_BYTES && isRequested.compareAndSet(false, true)) {
+                freeAtRequest = free;
+                prober.execute(this::run);
+            }
+            space.awaitRoom(free);
+        } catch (IOException | RejectedExecutionException e) {
+            LOG.debug("event=disk_not_probed", e); // The periodic probe reports a failed disk.
         }
     }
 

@@ -12,7 +12,6 @@ import java.lang.ref.WeakReference;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -47,9 +46,11 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
     private volatile @Nullable SnapshotInfo damaged;
     private volatile Supplier<CompletableFuture<?>> ratisSnapshot =
             () -> CompletableFuture.failedFuture(new IOException("not started"));
-    private volatile IntConsumer logGrew = bytes -> {};
-    private volatile long logBytesWhileWriting = Long.MAX_VALUE;
     private volatile CompletableFuture<Void> writing = CompletableFuture.completedFuture(null);
+
+    /** The estimated size of the last snapshot that was begun; 0 once it is written. */
+    private volatile long capturedBytes;
+
     private volatile long lastBytes;
     private volatile long lastWriteMs;
     private final LongAdder written = new LongAdder();
@@ -87,8 +88,8 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
     /** An estimate of the size of this state's snapshot: it has grown by at most the log since the last one. */
     long expectedBytes(MachineState state) {
         SingleFileSnapshotInfo info = store.latest();
-        long grown = (info == null ? 0 : info.getFile().getFileSize()) + schedule.bytesSinceCapture();
-        return Math.min(grown, state.footprint().bytes());
+        long last = Math.max(capturedBytes, info == null ? 0 : info.getFile().getFileSize());
+        return Math.min(last + schedule.bytesSinceCapture(), state.footprint().bytes());
     }
 
     /** Whether the last snapshot failed too recently for another attempt. */
@@ -116,9 +117,8 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
         return failures.get();
     }
 
-    /** Sets how to make Ratis call {@link #take}, and who is notified of the size of each applied entry. */
-    void connect(Supplier<CompletableFuture<?>> ratisSnapshot, IntConsumer logGrew) {
-        this.logGrew = logGrew;
+    /** Sets how to make Ratis call {@link #take}. */
+    void connect(Supplier<CompletableFuture<?>> ratisSnapshot) {
         this.ratisSnapshot = ratisSnapshot;
     }
 
@@ -142,21 +142,14 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
         return loaded;
     }
 
-    /**
-     * Sets how many bytes of log are applied while a snapshot is being written. After that the apply waits for the
-     * snapshot, which applies backpressure to the clients of a leader, and to the leader of a follower.
-     */
-    void limitLogWhileWriting(long bytes) {
-        logBytesWhileWriting = bytes;
+    /** Completes when no snapshot file is being written, whatever the result. It depends on no thread of Ratis. */
+    CompletableFuture<Void> writing() {
+        return writing;
     }
 
-    /** Counts an applied log entry; on the apply thread. */
+    /** Counts an applied log entry. */
     void applied(int entryBytes) {
         schedule.applied(entryBytes);
-        logGrew.accept(entryBytes);
-        if (schedule.bytesSinceCapture() > logBytesWhileWriting) {
-            writing.join();
-        }
     }
 
     @Override
@@ -293,6 +286,7 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
             mine.published.complete(latestIndex());
             return;
         }
+        capturedBytes = expectedBytes(state);
         schedule.captured();
         startWriter(mine, at, state);
     }
@@ -312,11 +306,12 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
             try {
                 info = store.write(at, state, () -> mine.isCancelled);
             } finally {
-                // The apply thread may be waiting, and must continue before Ratis is called.
+                // The log writer may be waiting, and must continue before Ratis is called.
                 ended.complete(null);
             }
             // The purge does this again on the apply thread, which then finds the files in the page cache.
             history.keepLog(at.getIndex());
+            capturedBytes = 0;
             lastBytes = info.getFile().getFileSize();
             lastWriteMs = begun.elapsedTimeMs();
             written.increment();

@@ -23,6 +23,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
@@ -74,7 +75,7 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
     private volatile Position position = new Position(-1, MachineState.EMPTY);
 
     private volatile @Nullable RaftStorage storage;
-    private volatile Runnable beforeFlush = () -> {};
+    private final List<Runnable> beforeFlush = new CopyOnWriteArrayList<>();
 
     private record Position(long index, MachineState state) {}
 
@@ -198,13 +199,13 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
     /** Ratis calls this on the thread that writes the log, before each flush. */
     @Override
     public CompletableFuture<Void> flush(long index) {
-        beforeFlush.run();
+        beforeFlush.forEach(Runnable::run);
         return FLUSHED;
     }
 
-    /** Sets what runs before each flush of the log, on its thread. */
+    /** Adds a step that runs before each flush of the log, on its thread. */
     void beforeFlush(Runnable step) {
-        beforeFlush = step;
+        beforeFlush.add(step);
     }
 
     @Override

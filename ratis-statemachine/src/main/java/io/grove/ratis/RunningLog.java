@@ -95,7 +95,7 @@ final class RunningLog implements LocalLog {
         streams.use(division.getRaftServer().getServerRpc());
         server.start();
         chores.connect();
-        snapshots.connect(server::askForSnapshot, chores.disk()::logGrew);
+        snapshots.connect(server::askForSnapshot);
         leadership.connect(division.getInfo());
         gauges = new RatisGauges(meters, division, snapshots, log, chores.watchdog(), chores.disk());
         gauges.showHistory(history, clock);

@@ -172,7 +172,7 @@ final class SnapshotStore {
             throw new IOException("cancelled");
         }
         long free = Files.getFileStore(where).getUsableSpace();
-        if (free < freeBytesMin / 2) {
+        if (free < freeBytesMin / 3) {
             throw new IOException("only " + (free >> 20) + " MiB are free, the snapshot does not fit");
         }
     }

@@ -5,6 +5,7 @@ import io.grove.ratis.folder.FolderRefusedException;
 import io.grove.ratis.folder.HistoryFiles;
 import io.grove.ratis.folder.HistoryFolder;
 import io.grove.ratis.folder.LogFiles;
+import io.grove.ratis.folder.LogFiles.LogFile;
 import io.grove.ratis.folder.Quarantine;
 import io.grove.ratis.folder.RatisSettings;
 import io.grove.ratis.folder.SnapshotFiles;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,7 +67,7 @@ final class StartSpace {
                     Reason.DISK_FULL,
                     "data folder " + folder + " has " + (volume.getUsableSpace() >> 20) + " MiB free, at least "
                             + (settings.freeBytesMin() >> 20) + " MiB are needed: delete other files on its volume,"
-                            + " enlarge the volume, or lower disk.free.min");
+                            + " or enlarge the volume, so that a second snapshot fits, too");
         }
     }
 
@@ -82,7 +84,7 @@ final class StartSpace {
             snapshotCommittedLog();
         }
         if (missing() > 0) {
-            settings.lastReserve().accept(missing());
+            settings.lastReserve().release(missing(), missing());
         }
     }
 
@@ -98,12 +100,18 @@ final class StartSpace {
     private void snapshotCommittedLog() throws IOException {
         try {
             SnapshotFiles.Loaded committed = FolderReader.committed(folder);
-            if (LogFiles.before(files.log(), committed.at().getIndex()).isEmpty()) {
+            List<LogFile> covered = LogFiles.before(files.log(), committed.at().getIndex());
+            if (covered.isEmpty()) {
                 return;
             }
-            long missing = committed.state().footprint().bytes() - volume.getUsableSpace();
+            long snapshotBytes = committed.state().footprint().bytes();
+            long missing = snapshotBytes - volume.getUsableSpace();
             if (missing > 0) {
-                settings.lastReserve().accept(missing);
+                // The files stay if the start fails even with the snapshot.
+                long freed = covered.stream()
+                        .mapToLong(file -> file.path().toFile().length())
+                        .sum();
+                settings.lastReserve().release(Math.max(missing, missing() - freed), missing);
             }
             SnapshotFiles.write(files.snapshots(), committed.at(), committed.state(), () -> {});
         } catch (IOException | FolderRefusedException e) {

@@ -36,9 +36,12 @@ class DiskMonitorTest {
         };
         DiskMonitor.Space plenty = new DiskMonitor.Space() {
             @Override
-            public boolean isLow(FileStore volume) {
+            public boolean isLow(long freeBytes) {
                 return false;
             }
+
+            @Override
+            public void awaitRoom(long freeBytes) {}
 
             @Override
             public void release(FileStore volume) {}

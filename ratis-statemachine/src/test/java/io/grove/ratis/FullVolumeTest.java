@@ -134,7 +134,7 @@ class FullVolumeTest {
     }
 
     private void require(long freeBytes) {
-        group.disk = new RatisSettings.Disk(freeBytes, 10_000, askedOfLastReserve::add);
+        group.disk = new RatisSettings.Disk(freeBytes, 10_000, (needed, wanted) -> askedOfLastReserve.add(wanted));
     }
 
     private void startOnFullVolume(String reason) throws IOException {

@@ -80,7 +80,7 @@ final class CoreSettings {
                 new RatisSettings.Disk(
                         config.get(Settings.DISK_FREE_MIN),
                         config.get(Settings.DISK_STALL_MAX),
-                        bytes -> AuditReserve.release(config, bytes)),
+                        (needed, wanted) -> AuditReserve.release(config, needed, wanted)),
                 log.withBatchBytesMax(loggedRequestBytesMax(config) + RequestPipeline.ENVELOPE_BYTES_MAX)
                         .keeping(
                                 Math.min(config.get(Settings.LOG_ENTRIES_KEPT), snapshotEntries),

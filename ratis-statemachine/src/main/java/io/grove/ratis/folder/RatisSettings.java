@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -132,6 +131,12 @@ public record RatisSettings(
         }
     }
 
+    /** Other optional files on the volume. */
+    public interface Reserve {
+        /** Deletes files up to the wanted size, but none if all of them are smaller than the needed size. */
+        void release(long neededBytes, long wantedBytes);
+    }
+
     /**
      * Requirements on the disk.
      *
@@ -139,10 +144,9 @@ public record RatisSettings(
      *     it, the member stops
      * @param stallMaxMs how long, in milliseconds, a write may take before a leader transfers leadership; after twice
      *     that time the member stops
-     * @param lastReserve deletes other optional files on the volume, up to the given number of bytes; called when
-     *     releasing history, log and snapshots is not enough
+     * @param lastReserve released when history, log and snapshots are not enough
      */
-    public record Disk(long freeBytesMin, long stallMaxMs, LongConsumer lastReserve) {
+    public record Disk(long freeBytesMin, long stallMaxMs, Reserve lastReserve) {
         /** 64 MiB, 10 seconds. */
         public static final Disk DEFAULT = new Disk(64L << 20, 10_000);
 
@@ -154,7 +158,7 @@ public record RatisSettings(
 
         /** The same without a last reserve. */
         public Disk(long freeBytesMin, long stallMaxMs) {
-            this(freeBytesMin, stallMaxMs, bytes -> {});
+            this(freeBytesMin, stallMaxMs, (neededBytes, wantedBytes) -> {});
         }
     }
 

@@ -302,14 +302,22 @@ public final class SnapshotFiles {
 
     /** Removes partly written files that a crash left. */
     static void removeTemporary(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
-            return;
+        for (Path file : temporary(folder)) {
+            Files.deleteIfExists(file);
         }
-        try (Stream<Path> files = Files.list(folder)) {
-            for (Path file : files.filter(f -> f.toString().endsWith(".tmp")).toList()) {
-                Files.deleteIfExists(file);
-            }
-        }
+    }
+
+    /** How much of a running snapshot is written. */
+    public static long temporaryBytes(Path folder) throws IOException {
+        return temporary(folder).stream()
+                .mapToLong(file -> file.toFile().length())
+                .sum();
+    }
+
+    private static List<Path> temporary(Path folder) throws IOException {
+        return entries(folder, "").stream()
+                .filter(file -> file.toString().endsWith(".tmp"))
+                .toList();
     }
 
     private static final class CheckedStream extends OutputStream {

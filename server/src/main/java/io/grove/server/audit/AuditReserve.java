@@ -16,16 +16,18 @@ public final class AuditReserve {
 
     private AuditReserve() {}
 
-    /** Deletes the oldest files until their sizes add up to this many bytes. Files on another volume stay. */
-    public static void release(GroveConfig config, long bytes) {
+    /** Deletes the oldest files up to the wanted size, if they have the needed size and are on that volume. */
+    public static void release(GroveConfig config, long neededBytes, long wantedBytes) {
         Path folder = AuditLog.folder(config);
         try {
             List<AuditFile> files = new AuditFiles(folder).list();
-            if (files.isEmpty() || !device(folder).equals(device(config.get(Settings.DATA)))) {
+            if (files.isEmpty()
+                    || files.stream().mapToLong(AuditFile::bytes).sum() < neededBytes
+                    || !device(folder).equals(device(config.get(Settings.DATA)))) {
                 return;
             }
             long released = 0;
-            for (int at = files.size() - 1; at >= 0 && released < bytes; at--) {
+            for (int at = files.size() - 1; at >= 0 && released < wantedBytes; at--) {
                 AuditFile oldest = files.get(at);
                 Files.deleteIfExists(oldest.path());
                 released += oldest.bytes();

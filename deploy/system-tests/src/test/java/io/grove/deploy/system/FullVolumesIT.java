@@ -7,6 +7,7 @@ import io.grove.Grove;
 import io.grove.client.ClientConfig;
 import io.grove.client.GroveClient;
 import io.grove.client.ReadOptions;
+import io.grove.ensemble.ChildProcess;
 import io.grove.ensemble.EnsembleLayout;
 import io.grove.ensemble.LocalEnsemble;
 import java.io.IOException;
@@ -92,11 +93,24 @@ class FullVolumesIT {
         assertAllAgree();
     }
 
+    @Test
+    void aStartThatFailsAnywayKeepsTheAuditFiles() throws Exception {
+        assertThat(ensemble.process("m1").stop()).isTrue();
+        oldAuditFile(volumes.get(0), 1, 3);
+        fill(volumes.get(0));
+
+        ChildProcess member = ensemble.start("m1");
+
+        assertThat(member.awaitEnd(Distribution.patience())).isTrue();
+        assertThat(member.lastWords()).contains("enlarge the volume");
+        assertThat(auditFile(volumes.get(0), 1)).exists();
+    }
+
     /** The volume holds two snapshots and little more, so that unthrottled writes would fill it during a snapshot. */
     @Test
     void writesWaitForASnapshotThatBarelyFits() throws Exception {
         try (GroveClient client = connect()) {
-            for (int i = 0; i < 44; i++) {
+            for (int i = 0; i < 36; i++) {
                 client.create("/large" + i, VALUE).get();
             }
             for (int round = 0; round < 8; round++) {
