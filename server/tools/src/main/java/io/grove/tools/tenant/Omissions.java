@@ -24,8 +24,12 @@ final class Omissions {
         // It matters only where a role has grants and whether it has duties, not which ones.
         source.roles().forEach((name, role) -> {
             edits.add(new AccessEdit.AddRole(name));
-            role.members().forEach(member -> edits.add(new AccessEdit.Bind(name, new Identity(member.scheme(), member.id()))));
-            role.grants().keySet().forEach(path -> edits.add(new AccessEdit.SetGrant(name, new ZnodePath(path), Permission.READ.bit())));
+            for (var member : role.members()) {
+                edits.add(new AccessEdit.Bind(name, new Identity(member.scheme(), member.id())));
+            }
+            for (String path : role.grants().keySet()) {
+                edits.add(new AccessEdit.SetGrant(name, new ZnodePath(path), Permission.READ.bit()));
+            }
             edits.add(new AccessEdit.SetDuties(name, role.duties().isEmpty() ? 0 : Duty.OBSERVE.bit()));
         });
         try {
