@@ -11,18 +11,13 @@ import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 
 /** An ensemble of one ZooKeeper in this process, which leads and takes observers, unlike one that stands alone. */
 final class LeadingZooKeeper extends QuorumPeerMain implements AutoCloseable {
-    static {
-        EmbeddedZooKeeper.setProperties();
-    }
-
     private final int clientPort = FreePorts.next();
     private final int quorumPort = FreePorts.next();
     private final Thread runner;
 
     static {
         System.setProperty("zookeeper.admin.enableServer", "false");
-        // The first server in a process reads this for all later ones.
-        System.setProperty("zookeeper.DigestAuthenticationProvider.superDigest", EmbeddedZooKeeper.SUPER_DIGEST);
+        EmbeddedZooKeeper.setProperties();
     }
 
     private LeadingZooKeeper(Path folder, String others) throws IOException, QuorumPeerConfig.ConfigException {
