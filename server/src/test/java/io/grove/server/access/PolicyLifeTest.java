@@ -331,7 +331,9 @@ class PolicyLifeTest {
             ensemble.stopMember("m2");
             ensemble.stopMember("m3");
 
-            assertThat(ann.call("RemoveMember", "{'id':'m3'}")).matches("(?s)(NO_LEADER|REQUEST_TIMEOUT).*");
+            // The read is stale while the member still knows a leader. After a slow start, that outlasts the request.
+            assertThat(ann.call("RemoveMember", "{'id':'m3'}"))
+                    .matches("(?s)(NO_LEADER|REQUEST_TIMEOUT|STALE_READ_REFUSED).*");
         }
     }
 }
