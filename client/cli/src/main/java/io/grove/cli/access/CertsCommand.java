@@ -1,7 +1,6 @@
 package io.grove.cli.access;
 
 import io.grove.cli.BaseCommand;
-import io.grove.cli.ClientVariables;
 import io.grove.cli.GroveCli;
 import io.grove.cli.JsonLine;
 import io.grove.cli.Listing;
@@ -10,8 +9,10 @@ import io.grove.cli.OutputOptions;
 import io.grove.cli.certs.CertificateFile;
 import io.grove.cli.certs.CertificateFolder;
 import io.grove.cli.certs.CertsException;
+import io.grove.cli.certs.EnsembleSetup;
 import io.grove.cli.certs.Holder;
 import io.grove.cli.certs.MemberNames;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
@@ -29,9 +30,10 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         description = {
-            "Makes certificates for members and clients, and the authority that signs them.",
-            "They are PEM files in a folder: ca.crt and ca.key of the authority, NAME.crt and NAME.key of the others.",
-            "With ca.key anyone can make certificates: keep it here, as no member and no client needs it."
+            "Creates TLS certificates, and the configuration of a secure ensemble.",
+            "The certificates are PEM files in one directory: ca.crt and ca.key for the certificate authority (CA), and"
+                    + " NAME.crt and NAME.key for each member and client.",
+            "Keep ca.key secret: anyone who has it can issue certificates. Members and clients do not need it."
         },
         subcommands = {
             CertsCommand.Init.class,
@@ -102,7 +104,10 @@ public final class CertsCommand {
 
     /** A step that works with a folder. */
     abstract static class FolderStep extends Step {
-        @Option(names = "--folder", paramLabel = "DIR", description = "The folder. Default: ${DEFAULT-VALUE}")
+        @Option(
+                names = "--folder",
+                paramLabel = "DIR",
+                description = "The certificate directory. Default: ${DEFAULT-VALUE}")
         private Path folder = Path.of("grove-certs");
 
         final Path folderPath() {
@@ -128,7 +133,7 @@ public final class CertsCommand {
         @Option(
                 names = "--days",
                 paramLabel = "N",
-                description = "How long certificates are valid. Default: ${DEFAULT-VALUE}")
+                description = "How many days the certificates are valid. Default: ${DEFAULT-VALUE}")
         private int days = CertificateFolder.DAYS;
 
         final int days() {
@@ -139,59 +144,83 @@ public final class CertsCommand {
         }
     }
 
-    /** Begins. */
+    /** {@code init}: creates the CA and the first certificates, and on request the whole configuration. */
     @Command(
             name = "init",
-            description = "Makes an authority, a certificate for each member, and one for a first client.")
+            description = {
+                "Creates a CA, a certificate for each member, and one for a first client.",
+                "With --cluster it writes the complete configuration of a secure ensemble, and prints the next steps."
+            })
     static final class Init extends SigningStep {
         @Option(
                 names = "--members",
                 required = true,
-                paramLabel = "HOST,...",
-                description = "Hosts of the members, as in the setting members; NAME=HOST names the files.")
+                paramLabel = "ID=HOST,...",
+                description = "The members, such as m1=grove-1.example. The value of the setting members works, too.")
         private String members = "";
+
+        @Option(
+                names = "--cluster",
+                paramLabel = "NAME",
+                description = "The name of the ensemble. Also writes ID.properties for each member, the"
+                        + " administrator's certificate, and policy.yaml.")
+        private @Nullable String cluster;
 
         @Override
         void run() throws CertsException {
             int days = days();
             Map<String, Holder> holders = MemberNames.parse(members);
-            if (holders.put(FIRST_CLIENT, Holder.client(FIRST_CLIENT)) != null) {
-                throw wrongUsage("a member can't be named '" + FIRST_CLIENT + "', which is the first client's name");
-            }
             CertificateFolder folder = folder();
+            EnsembleSetup setup = cluster == null ? null : EnsembleSetup.create(cluster, members);
+            addClient(holders, FIRST_CLIENT);
+            if (setup != null) {
+                addClient(holders, EnsembleSetup.ADMINISTRATOR);
+                setup.refuseExisting(folder);
+            }
             folder.init();
             for (Map.Entry<String, Holder> holder : holders.entrySet()) {
                 folder.add(holder.getKey(), holder.getValue(), days);
             }
+            if (setup != null) {
+                setup.write(folder);
+            }
             print(folder.content());
-            advise(folder);
+            (setup == null ? SetupAdvice.settings(folder, FIRST_CLIENT) : SetupAdvice.start(folder, setup))
+                    .lines()
+                    .forEach(output()::remark);
         }
 
-        private void advise(CertificateFolder folder) {
-            output().remark("Each member needs ca.crt, its own .crt and .key, and these settings:");
-            output().remark("  client.tls.certificate.file=NAME.crt");
-            output().remark("  client.tls.key.file=NAME.key");
-            output().remark("  client.tls.trust.file=ca.crt");
-            output().remark("  client.tls.client.auth=required");
-            output().remark("Commands on this machine connect with:");
-            ClientVariables.tls(folder, FIRST_CLIENT).forEach(line -> output().remark("  " + line));
+        private void addClient(Map<String, Holder> holders, String name) throws CertsException {
+            if (holders.put(name, Holder.client(name)) != null) {
+                throw wrongUsage("a member can't be named '" + name + "': a client certificate has that name");
+            }
         }
     }
 
     /** {@code add}: makes a certificate for a further member or client. */
-    @Command(name = "add", description = "Makes a certificate for one more member, or with --client for a client.")
+    @Command(
+            name = "add",
+            description = {
+                "Creates a certificate for a new member, or with --client for a client.",
+                "After 'grove certs init --cluster', a new member also gets NAME.properties, ready to join."
+            })
     static final class Add extends SigningStep {
-        @Parameters(index = "0", paramLabel = "NAME", description = "Names the holder and the files.")
+        @Parameters(
+                index = "0",
+                paramLabel = "NAME",
+                description = "The member id or the client's name; also names the files.")
         private String name = "";
 
         @Option(
                 names = "--host",
                 split = ",",
                 paramLabel = "HOST",
-                description = "Where clients and members reach this member; may be repeated. Default: NAME")
+                description =
+                        "A host name or address of the member; may be repeated. The other members use the first one."
+                                + " Default: NAME")
         private @Nullable List<String> hosts;
 
-        @Option(names = "--client", description = "For a client; access control lists name it x509:CN=NAME.")
+        @Option(names = "--client", description = "Creates a client certificate, with the identity x509:CN=NAME.")
         private boolean isClient;
 
         @Override
@@ -201,8 +230,16 @@ public final class CertsCommand {
             }
             List<String> where = hosts == null ? List.of(name) : hosts;
             CertificateFolder folder = folder();
-            folder.add(name, isClient ? Holder.client(name) : Holder.member(name, where), days());
+            Holder holder = isClient ? Holder.client(name) : Holder.member(name, where);
+            Optional<EnsembleSetup> existing =
+                    isClient || !Files.isDirectory(folderPath()) ? Optional.empty() : EnsembleSetup.read(folder);
+            EnsembleSetup setup = existing.isPresent() ? existing.get().with(name, where.get(0)) : null;
+            folder.add(name, holder, days());
             print(List.of(name), folder);
+            if (setup != null) {
+                setup.writeSettings(folder, name, true);
+                SetupAdvice.join(setup, name).lines().forEach(output()::remark);
+            }
         }
     }
 
@@ -210,14 +247,14 @@ public final class CertsCommand {
     @Command(
             name = "renew",
             description = {
-                "Replaces certificates and their keys, for the same holders and hosts.",
-                "Without arguments: those that end within 30 days."
+                "Renews certificates, with new keys and the same names and hosts.",
+                "Without arguments, it renews the certificates that expire within 30 days."
             })
     static final class Renew extends SigningStep {
-        @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", description = "Only this one.")
+        @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", description = "Renews only this certificate.")
         private @Nullable String name;
 
-        @Option(names = "--all", description = "All of them.")
+        @Option(names = "--all", description = "Renews all certificates.")
         private boolean isAll;
 
         @Override
@@ -243,18 +280,18 @@ public final class CertsCommand {
     @Command(
             name = "show",
             description = {
-                "Prints for whom certificates are, from which authority, and until when; warns 30 days before the end.",
-                "Reads those of other tools, too."
+                "Prints the subject, hosts, issuer and expiry of certificates.",
+                "It warns 30 days before a certificate expires, and also reads certificates from other tools."
             })
     static final class Show extends FolderStep {
         @Parameters(
                 index = "0",
                 arity = "0..1",
                 paramLabel = "FILE|DIR",
-                description = "A file with certificates, or a folder with files *.crt. Default: that of --folder")
+                description = "A certificate file, or a directory with *.crt files. Default: the value of --folder")
         private @Nullable Path path;
 
-        @Option(names = "--password-file", paramLabel = "FILE", description = "Has the password of a key store.")
+        @Option(names = "--password-file", paramLabel = "FILE", description = "A file with the key store's password.")
         private @Nullable Path passwordFile;
 
         @Override
@@ -274,7 +311,7 @@ public final class CertsCommand {
             name = "authority",
             mixinStandardHelpOptions = true,
             synopsisSubcommandLabel = "COMMAND",
-            description = "Replaces the authority: 'renew', then 'grove certs renew --all', then 'finish'.",
+            description = "Replaces the CA in three steps: 'renew', then 'grove certs renew --all', then 'finish'.",
             subcommands = {RenewAuthority.class, FinishAuthority.class})
     static final class Authority {
         private Authority() {}
@@ -284,8 +321,8 @@ public final class CertsCommand {
     @Command(
             name = "renew",
             description = {
-                "Makes another authority, which signs from now on. ca.crt then holds both.",
-                "Copy it to all members and clients before you renew their certificates."
+                "Creates a new CA, which signs from now on.",
+                "ca.crt then contains both CAs. Copy it to all members and clients before you renew their certificates."
             })
     static final class RenewAuthority extends FolderStep {
         @Override
@@ -300,7 +337,7 @@ public final class CertsCommand {
     /** Trusts the new authority only. */
     @Command(
             name = "finish",
-            description = "Removes earlier authorities from ca.crt, once all certificates in the folder are renewed.")
+            description = "Removes the old CA from ca.crt, once all certificates in the directory are renewed.")
     static final class FinishAuthority extends FolderStep {
         @Override
         void run() throws CertsException {

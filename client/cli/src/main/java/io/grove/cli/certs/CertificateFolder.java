@@ -29,8 +29,8 @@ public final class CertificateFolder {
     /** The longest that clients of all systems accept; those of Apple's refuse certificates of members with more. */
     public static final int DAYS = 825;
 
-    private static final FileAttribute<?> PUBLIC = permissions("rw-r--r--");
-    private static final FileAttribute<?> SECRET = permissions("rw-------");
+    static final FileAttribute<?> PUBLIC = permissions("rw-r--r--");
+    static final FileAttribute<?> SECRET = permissions("rw-------");
 
     private final Path folder;
     private final Clock clock;
@@ -55,6 +55,16 @@ public final class CertificateFolder {
         return folder.resolve(name + ".key");
     }
 
+    /** The file with the settings of the member of that name. */
+    public Path settings(String name) {
+        return folder.resolve(name + ".properties");
+    }
+
+    /** The file with the access policy. */
+    public Path policy() {
+        return folder.resolve("policy.yaml");
+    }
+
     /** What is in the folder. */
     public List<CertificateFile> content() throws CertsException {
         return CertificateFile.read(folder, clock.instant());
@@ -62,7 +72,7 @@ public final class CertificateFolder {
 
     /** Makes the folder, and an authority in it. */
     public void init() throws CertsException {
-        String advice = "'grove certs add' makes more certificates, and --folder names another folder";
+        String advice = "use 'grove certs add' for more certificates, or --folder for another directory";
         refuseExisting(AUTHORITY, advice);
         if (Files.isDirectory(folder) && !CertificateFile.filesIn(folder).isEmpty()) {
             throw new CertsException(Reason.EXISTS, folder + " has certificates already: " + advice);
@@ -70,19 +80,25 @@ public final class CertificateFolder {
         try {
             Files.createDirectories(folder);
         } catch (IOException e) {
-            throw new CertsException(Reason.UNUSABLE, "the folder " + folder + " can't be made: " + e.getMessage());
+            throw new CertsException(Reason.UNUSABLE, "the directory " + folder + " can't be made: " + e.getMessage());
         }
         write(AUTHORITY, CertifiedKey.authority(clock.instant()));
     }
 
     /** Makes a certificate and its key. */
     public void add(String name, Holder holder, int days) throws CertsException {
-        refuseExisting(name, "'grove certs renew " + name + "' replaces it");
+        refuseExisting(
+                name, "'grove certs renew " + name + "' replaces it; to change its hosts, delete it and its key first");
         write(name, authority().issue(holder, clock.instant(), Duration.ofDays(days)));
     }
 
     private void refuseExisting(String name, String advice) throws CertsException {
-        for (Path file : List.of(certificate(name), key(name))) {
+        refuseExisting(List.of(certificate(name), key(name)), advice);
+    }
+
+    /** Fails with this advice if one of the files exists. */
+    public static void refuseExisting(List<Path> files, String advice) throws CertsException {
+        for (Path file : files) {
             if (Files.exists(file)) {
                 throw new CertsException(Reason.EXISTS, file + " exists: " + advice);
             }
@@ -183,7 +199,7 @@ public final class CertificateFolder {
         if (!Files.exists(file)) {
             throw new CertsException(
                     Reason.NOT_FOUND,
-                    file + " does not exist: 'grove certs init' makes an authority, and --folder names its folder");
+                    file + " does not exist: create a CA with 'grove certs init', or name its directory with --folder");
         }
         return file;
     }
@@ -194,7 +210,7 @@ public final class CertificateFolder {
         write(certificate(name), Pem.of(List.of(made.certificate())), PUBLIC);
     }
 
-    private static void write(Path file, String text, FileAttribute<?> permissions) throws CertsException {
+    static void write(Path file, String text, FileAttribute<?> permissions) throws CertsException {
         try {
             new NewFile(file)
                     .write(

@@ -142,6 +142,9 @@ final class ContextCommand {
         @Option(names = "--replace", description = "Replaces the one with this name.")
         private boolean isReplacing;
 
+        @Option(names = "--use", description = "Also makes it the default context.")
+        private boolean isUsed;
+
         @Override
         void run(ContextFile file) throws ContextException {
             Context.checkName(name);
@@ -178,7 +181,7 @@ final class ContextCommand {
                 if (before.all().containsKey(name) && !isReplacing) {
                     throw new ContextException("there is a context '" + name + "'; --replace replaces it");
                 }
-                return before.with(context);
+                return isUsed ? before.with(context).using(name) : before.with(context);
             });
             print(after, List.of(context));
             if (!after.current().equals(name)) {

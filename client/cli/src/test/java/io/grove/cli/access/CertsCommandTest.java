@@ -5,14 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grove.cli.GroveCli;
 import io.grove.cli.certs.CertificateFolder;
 import io.grove.cli.certs.Holder;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.StringReader;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Properties;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,10 +69,85 @@ class CertsCommandTest {
         assertThat(err)
                 .contains(
                         "client.tls.client.auth=required",
+                        "peer.tls.mode=required",
                         "export GROVE_TLS_CA='" + folder.resolve("ca.crt") + "'",
                         "export GROVE_TLS_KEY='" + folder.resolve("client.key") + "'");
         assertFails(1, "EXISTS", "init", "--members=m1");
         assertFails(2, "--members", "init");
+    }
+
+    @Test
+    void initWithAClusterNameWritesTheWholeConfiguration() throws Exception {
+        folder = temporary.resolve("prod");
+
+        assertThat(grove("init", "--cluster=prod", "--members=m1=h1,m2=[::2],m3=h3:1:2:3"))
+                .as(err)
+                .isZero();
+
+        assertThat(err).contains("grove context add prod --use --servers 'h1:4101,[::2]:4101,h3:1'", "admin.key");
+        assertThat(settings("m2"))
+                .containsEntry("cluster", "prod")
+                .containsEntry("member", "m2")
+                .containsEntry("members", "m1=h1:4101:4102:4103,m2=[::2]:4101:4102:4103,m3=h3:1:2:3")
+                .containsEntry("join", "false")
+                .containsEntry("client.tls.key.file", "/etc/grove/tls/m2.key")
+                .containsEntry("admin.password", settings("m1").get("admin.password"));
+        for (String secret : List.of("m2.properties", "admin.key")) {
+            assertThat(Files.getPosixFilePermissions(folder.resolve(secret)))
+                    .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        }
+    }
+
+    @Test
+    void aLaterMemberGetsSettingsWithWhichItJoins() throws Exception {
+        assertThat(grove("add", "m4")).isZero();
+        assertThat(folder.resolve("m4.properties")).as("without --cluster").doesNotExist();
+        folder = temporary.resolve("prod");
+        assertThat(grove("init", "--cluster=prod", "--members=m1=h1,m2=h2,m3=h3"))
+                .isZero();
+
+        assertThat(grove("add", "m4", "--host=mistyped")).isZero();
+        assertFails(1, "delete it and its key", "add", "m4", "--host=h4");
+        Files.delete(folder.resolve("m4.crt"));
+        Files.delete(folder.resolve("m4.key"));
+        assertThat(grove("add", "m4", "--host=h4,10.0.0.4")).isZero();
+        assertThat(err).contains("grove members add h4:4102");
+        assertThat(grove("add", "m5", "--host=h2")).isZero();
+        assertThat(grove("add", "billing", "--client")).isZero();
+
+        assertThat(settings("m5"))
+                .containsEntry("cluster", "prod")
+                .containsEntry("join", "true")
+                .containsEntry(
+                        "members",
+                        "m1=h1:4101:4102:4103,m3=h3:4101:4102:4103,m4=h4:4101:4102:4103,m5=h2:4101:4102:4103")
+                .containsEntry("admin.password", settings("m1").get("admin.password"));
+        assertThat(folder.resolve("billing.properties")).doesNotExist();
+        assertFails(1, "not a valid member id", "add", "h6.example");
+        assertThat(folder.resolve("h6.example.crt")).doesNotExist();
+    }
+
+    @Test
+    void aConfigurationThatNoMemberAcceptsIsRejectedBeforeAnyFileIsWritten() throws Exception {
+        folder = temporary.resolve("prod");
+        assertFails(1, "not a valid cluster name", "init", "--cluster=my prod", "--members=m1=h1");
+        assertFails(1, "not a valid member id", "init", "--cluster=prod", "--members=h1.example");
+        assertFails(1, "1, 3 or 5", "init", "--cluster=prod", "--members=h1,h2");
+        assertFails(1, "all three", "init", "--cluster=prod", "--members=m1=h1:4101");
+        assertFails(1, "wildcards", "init", "--cluster=prod", "--members=m1=*.example");
+        assertFails(1, "same host and ports", "init", "--cluster=prod", "--members=m1=h,m2=h,m3=h3");
+        assertFails(2, "can't be named 'admin'", "init", "--cluster=prod", "--members=admin=h1");
+        assertThat(folder).doesNotExist();
+
+        Files.writeString(Files.createDirectory(folder).resolve("policy.yaml"), "mine");
+        assertFails(1, "policy.yaml exists", "init", "--cluster=prod", "--members=m1=h1");
+        assertThat(folder.resolve("ca.key")).doesNotExist();
+    }
+
+    private Properties settings(String member) throws IOException {
+        Properties settings = new Properties();
+        settings.load(new StringReader(Files.readString(folder.resolve(member + ".properties"))));
+        return settings;
     }
 
     @Test

@@ -1,0 +1,11 @@
+# Written by 'grove certs'. Apply it with: grove apply -f policy.yaml
+# Until then, every authenticated client is an administrator.
+access:
+  # Every request needs a grant from one of the caller's roles.
+  closed: [/]
+  # This user is for the console. It cannot log in until 'grove user rotate admin' prints its secret.
+  users: [admin]
+  roles:
+    admins:
+      members: ["x509:CN=admin", "user:admin"]
+      grants: {/: rwcda}

@@ -1,0 +1,137 @@
+package io.grove.deploy.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.grove.cli.GroveCli;
+import io.grove.server.GroveServer;
+import io.grove.server.config.ConfigLoader;
+import io.grove.server.testing.TestEnsemble;
+import io.grove.testing.FreePorts;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** Members that run on the files of {@code grove certs init --cluster}, with only their paths and ports changed. */
+@Tag("ensemble")
+@Timeout(180)
+class RecommendedSetupTest {
+    private final List<GroveServer> members = new ArrayList<>();
+    private final int clientPort = FreePorts.next();
+
+    @TempDir
+    private Path folder;
+
+    private String out = "";
+    private String err = "";
+
+    @AfterEach
+    void stop() {
+        members.forEach(GroveServer::close);
+    }
+
+    @Test
+    void onlyTheNamedAdministratorAdministersAndAnotherMemberJoins() throws Exception {
+        certs("init", "--cluster=prod", "--members=m1=127.0.0.1:" + clientPort + ":" + twoPorts());
+        GroveServer first = start("m1", "");
+        await().atMost(TestEnsemble.LONG).until(first::isReady);
+        assertThat(grove(List.of(), "ls", "/")).as("without credentials").isNotZero();
+        assertThat(err).contains("AUTH_FAILED");
+
+        administer("apply", "-f", file("policy.yaml"));
+        administer("tenant", "add", "billing", "--owner=user:billing", "--bytes=1MiB", "--folder=" + folder);
+        administer("user", "rotate", "admin", "--folder=" + folder);
+        certs("add", "later", "--client");
+
+        assertThat(grove(secret("billing"), "create", "/billing/rates", "1"))
+                .as(err)
+                .isZero();
+        assertThat(grove(secret("admin"), "user", "add", "shipping")).as(err).isZero();
+        for (List<String> other :
+                List.of(secret("billing"), certificate("client"), certificate("later"), certificate("m1"))) {
+            assertThat(grove(other, "user", "add", "intruder")).as("%s", other).isOne();
+            assertThat(err).contains("NO_AUTH");
+        }
+
+        certs("add", "m4", "--host=localhost");
+        int peerPort = FreePorts.next();
+        start("m4", FreePorts.next() + ":" + peerPort + ":" + FreePorts.next());
+        administer("members", "add", "localhost:" + peerPort);
+        assertThat(out).contains("m4");
+    }
+
+    private static String twoPorts() {
+        return FreePorts.next() + ":" + FreePorts.next();
+    }
+
+    /** Starts a member, with these ports in place of the default ones. */
+    private GroveServer start(String id, String ports) throws Exception {
+        Path home =
+                Files.createDirectories(folder.resolve(id).resolve("backups")).getParent();
+        String settings = Files.readString(folder.resolve(id + ".properties"))
+                .replace("/etc/grove/tls", folder.toString())
+                .replace("/var/lib/grove", home.toString())
+                .replace("4101:4102:4103", ports);
+        List<String> flags = List.of(
+                "--config=" + Files.writeString(home.resolve("grove.properties"), settings),
+                "--listen.host=127.0.0.1",
+                "--admin.port=0",
+                "--console.port=" + FreePorts.next());
+        GroveServer member = new GroveServer(ConfigLoader.load(flags).config(), end -> {});
+        members.add(member);
+        member.start();
+        return member;
+    }
+
+    private String file(String name) {
+        return folder.resolve(name).toString();
+    }
+
+    private List<String> certificate(String name) {
+        return List.of("--tls-cert=" + file(name + ".crt"), "--tls-key=" + file(name + ".key"));
+    }
+
+    private List<String> secret(String user) {
+        return List.of("--auth-file=" + file(user + ".auth"));
+    }
+
+    private void certs(String... arguments) {
+        assertThat(run(List.of("certs"), List.of(arguments), List.of("--folder=" + folder)))
+                .as(err)
+                .isZero();
+    }
+
+    private void administer(String... arguments) {
+        assertThat(grove(certificate("admin"), arguments)).as(out + err).isZero();
+    }
+
+    private int grove(List<String> credentials, String... arguments) {
+        return run(
+                List.of(arguments),
+                credentials,
+                List.of("--servers=127.0.0.1:" + clientPort, "--timeout=60s", "--tls-ca=" + file("ca.crt")));
+    }
+
+    private int run(List<String> first, List<String> second, List<String> third) {
+        StringWriter output = new StringWriter();
+        StringWriter errors = new StringWriter();
+        CommandLine line = GroveCli.commandLine();
+        line.setOut(new PrintWriter(output));
+        line.setErr(new PrintWriter(errors));
+        int code = line.execute(
+                Stream.of(first, second, third).flatMap(List::stream).toArray(String[]::new));
+        out = output.toString();
+        err = errors.toString();
+        return code;
+    }
+}
