@@ -29,7 +29,7 @@ visit("secrets and tokens log in, and the page Access shows the policy", async (
     await grove.call("TreeService/SetAcl", { path: "/zookeeper", acl: listFor() });
   });
 
-  await tab.go("tree/billing", "You have no right");
+  await tab.go("tree/billing", "Permission denied");
   await tab.press("Not logged in");
   await tab.role("textbox", "User").fill("billing");
   await tab.role("textbox", "Password or secret").fill(`${secret}x`);
@@ -38,9 +38,9 @@ visit("secrets and tokens log in, and the page Access shows the policy", async (
   await tab.role("textbox", "Password or secret").fill(secret);
   await tab.confirm("Log in");
   await tab.see("the rates");
-  await tab.go("access", "needs the duty observe");
+  await tab.go("access", "requires the observe duty");
   await tab.role("textbox", "Znode").fill("/billing");
-  await tab.press("Ask");
+  await tab.press("Check");
   await tab.see("Yes.", "billing-team");
 
   await tab.press("billing", "Log out", "Not logged in", "Token");
@@ -49,8 +49,8 @@ visit("secrets and tokens log in, and the page Access shows the policy", async (
   await tab.see("on the command line", "report only", "jwt:corp/eva", "/billing: read", sha256.toString("hex", 0, 4));
   await tab.role("combobox", "Action").selectOption("write");
   await tab.role("textbox", "Znode").fill("/billing");
-  await tab.page.getByLabel("one identity a line").fill("user:billing");
-  await tab.press("Ask");
+  await tab.page.getByLabel("one identity per line").fill("user:billing");
+  await tab.press("Check");
   await tab.see("No.", "grove can-i write /billing --as user:billing");
   await tab.isAccessible();
 
@@ -59,7 +59,7 @@ visit("secrets and tokens log in, and the page Access shows the policy", async (
   const signal = AbortSignal.timeout(60_000);
   while (!(await grove.call("ClusterService/ListAuditRecords", { path: "/trial", onlyRefused: true })).records.length)
     signal.throwIfAborted();
-  await tab.role("link", "who would be refused").click();
-  await tab.see("no role grants WRITE", "were not refused");
+  await tab.role("link", "who would be denied").click();
+  await tab.see("no role grants WRITE", "were allowed, because");
   await tab.isAccessible();
 });

@@ -14,7 +14,7 @@ async function assertGone(path) {
 
 /** The number of znodes that the dialog says it has deleted. */
 async function reported(tab) {
-  const text = await tab.page.getByText("The deletion has stopped").textContent();
+  const text = await tab.page.getByText("The deletion stopped").textContent();
   return Number(text.replace(/\D/g, ""));
 }
 
@@ -24,12 +24,12 @@ visit("20,000 children go in parts, and each stop says how many are gone", async
   const before = await descendants("/many");
   await tab.go("tree/many");
   await tab.press("Edit", "Delete …");
-  await tab.see("goes in parts", "grove rm -r --in-parts /many");
+  await tab.see("is deleted in parts", "grove rm -r --in-parts /many");
 
   let commits = 0;
   await tab.page.route("**/Commit", async (route) => {
     if (++commits === 4) {
-      await tab.see(/^1\s000 of 20\s053 znodes are deleted/);
+      await tab.see(/^1\s000 of 20\s053 znodes deleted/);
       await tab.press("Stop");
     }
     if (commits === 6) await grove.create("/many/late");
@@ -45,14 +45,14 @@ visit("20,000 children go in parts, and each stop says how many are gone", async
   assert.equal(await reported(tab), before + 1 - (await descendants("/many")));
 
   await tab.press("Delete");
-  await tab.see("You have no right");
+  await tab.see("Permission denied");
   assert.equal(await reported(tab), before + 1 - (await descendants("/many")));
 
   await grove.call("TreeService/Delete", { path: "/many/9999/closed" });
   // The rest is small enough to go at once.
   await tab.page.route("**/DeleteTree", (route) => route.abort(), { times: 1 });
   await tab.press("Delete");
-  await tab.see("It has deleted at least", "may or may not have been made");
+  await tab.see("after deleting at least", "may or may not have been made");
 
   await tab.confirm("Delete");
   await assertGone("/many");

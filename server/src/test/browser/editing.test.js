@@ -22,7 +22,7 @@ visit("typed text waits, a save shows the difference, and the history puts a val
   await tab.isAccessible();
   await tab.role("link", "History").click();
   await tab.role("link", /version 0/).click();
-  await tab.press("Put this value back …");
+  await tab.press("Restore this value …");
   await tab.confirm("Save");
   await tab.see("version 2");
   assert.equal(await grove.get("/saved"), "original");
@@ -66,10 +66,10 @@ visit("a znode is created, limited and deleted without its neighbour", async (ta
   await tab.see("grove get /made");
   await tab.role("region", "Znode /made").getByRole("link", { name: "Access" }).click();
   await tab.press("Set a quota here …");
-  await tab.role("textbox", "Largest number of znodes").fill("77");
+  await tab.role("textbox", "Hard limit on znodes").fill("77");
   await tab.confirm("Save");
   await tab.see(/^77$/);
-  await tab.press("Change the list …");
+  await tab.press("Change the ACL …");
   await tab.role("textbox").fill("world:anyone:rda");
   await tab.confirm("Save");
   await tab.role("row", "everyone yes no no yes yes").waitFor();

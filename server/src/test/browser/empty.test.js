@@ -3,7 +3,7 @@ import { grove, recorded, visit } from "./kit/setup.js";
 async function otherPages(tab) {
   await tab.go("locks", "No client holds a lock", "grove locks");
   await tab.go("sessions", "No client is connected", "grove sessions list");
-  await tab.go("members", "follower", "Requests in a second", "grove status");
+  await tab.go("members", "follower", "Requests per second", "grove status");
 }
 
 visit("every page without a znode", async (tab) => {
@@ -11,7 +11,7 @@ visit("every page without a znode", async (tab) => {
   await tab.lacks("1970");
   await tab.go("tree?tab=children", "grove ls /", /^persistent$/);
   await tab.go("tree?tab=access", "everyone", "No quota");
-  await tab.go("tree?tab=history", "Members keep past values");
+  await tab.go("tree?tab=history", "Members keep recent values");
   await tab.go("tree?tab=changes", "Waiting for changes");
   await tab.go("tree/one?find=needle", "0 matches in", "There is no znode /one");
   await otherPages(tab);

@@ -15,20 +15,20 @@ visit("when its member is killed, the page says so and continues at another with
   let isMissed = false;
   await tab.page.route("**/icon.svg", (route) => (isMissed ? route.continue() : route.abort()));
   process.kill(victim.pid, "SIGKILL");
-  await tab.see(`Member ${victim.id} has not answered since`);
+  await tab.see(`Member ${victim.id} has not responded since`);
   await grove.create("/live/meanwhile");
   isMissed = true;
 
-  await tab.see(`Member ${victim.id} did not answer, so this page continues`, "/live/meanwhile");
+  await tab.see(`Member ${victim.id} did not respond, so the console switched`, "/live/meanwhile");
   await grove.create("/live/afterwards");
   await tab.see("/live/afterwards");
   await tab.role("link", "Members").click();
   await tab.see(`Member ${victim.id} (`, ") does not answer", "When one more of", "grove members list");
   await tab.isAccessible();
   await tab.role("link", "Audit").click();
-  await tab.see("what was recorded there is missing");
+  await tab.see("audit records stored there are missing");
   await tab.role("link", "Sessions").click();
-  await tab.see(`No answer from ${victim.id}: addresses and identities`);
+  await tab.see(`No response from ${victim.id}: addresses and identities`);
 });
 
 visit("without a majority it says why, and still shows the tree", async (tab) => {
@@ -38,6 +38,6 @@ visit("without a majority it says why, and still shows the tree", async (tab) =>
   process.kill(leader.pid, "SIGKILL");
   tab.base = last.console;
   await tab.go("members", "Outage", "No majority: ");
-  await tab.go("tree/kept/below", "still readable", "may be old");
+  await tab.go("tree/kept/below", "still readable", "may be stale");
   await tab.role("treeitem", "below").waitFor();
 });

@@ -7,7 +7,7 @@ visit("every page with 100,000 children", async (tab) => {
   await grove.contend("/large/n50000", "in-the-middle");
   await grove.set("/large/n99999", "the last straw");
 
-  await tab.go("tree/large?tab=children", /^100\s000 children$/, "n00000", "sorted by characters");
+  await tab.go("tree/large?tab=children", /^100\s000 children$/, "n00000", "sorted lexicographically");
   await tab.page.waitForFunction(() => {
     document.querySelector(".table").scrollTop = 1e9;
     return [...document.querySelectorAll(".table a")].some((link) => link.textContent > "n01000");

@@ -21,7 +21,7 @@ visit("every page is accessible in light, in dark and in a narrow window", async
     ["members", /^[\d.]+ \w+ of [\d.]+ [MG]iB \(0\s%\)$/, "members"],
     ["audit/shop", "set quota", "audit"],
   ]) {
-    await tab.go(route, text, "Same in a shell");
+    await tab.go(route, text, "Command line");
     await tab.isAccessible();
     if (picture && process.env.SCREENSHOTS)
       await tab.page.screenshot({ path: `${process.env.SCREENSHOTS}/${picture}.png` });

@@ -27,18 +27,18 @@ visit("an owner sees its tenant, and an administrator all", async (tab, context)
   });
   await grove.create("/kiosk/cart");
 
-  await tab.go("tenants", "You have no right");
+  await tab.go("tenants", "Permission denied");
   await tab.logIn("ben");
   await tab.see("kiosk", "2 of 2");
   await tab.lacks("rival");
   await tab.role("link", "kiosk").click();
   await tab.see("Busiest paths", "grove top --tenant kiosk");
   await tab.isAccessible();
-  await tab.role("link", "its records").click();
+  await tab.role("link", "Audit log of this tenant").click();
   await tab.see("/kiosk/cart");
   await tab.lacks("rival");
   await tab.go("tree/kiosk/cart?tab=history", "Earlier changes");
-  await tab.lacks("need the duty observe");
+  await tab.lacks("requires the observe duty");
   await tab.go("access", "kiosk.owner");
   await tab.lacks("rival");
 

@@ -20,11 +20,11 @@ visit("a changed digit is marked in a line of 1 MB, and a long difference is dra
   const value = (port) => JSON.stringify({ before: "x,".repeat(250_000), port, after: "y,".repeat(250_000) });
   await grove.create("/digit", value(9092));
   await grove.set("/digit", value(9093));
-  await tab.go("tree/digit?tab=history", "equal characters");
+  await tab.go("tree/digit?tab=history", "unchanged characters");
   assert.deepEqual(await tab.page.locator("del, ins").allTextContents(), ["2", "3"]);
   assert.ok((await tab.role("region", "Differences").textContent()).length < 2000);
   await grove.set("/digit", "z\n".repeat(500_000));
-  await tab.see("only the first part of the difference", "added: z");
+  await tab.see("Only the first part of the diff", "added: z");
   assert.ok((await tab.page.locator(".difference > div").count()) < 2000);
 });
 
@@ -75,12 +75,12 @@ visit("spaces and direction characters in names are visible on every page", asyn
     [`tree/${coded}`, "has invisible characters"],
     ["tree/unseen?tab=children", /^persistent$/],
     [`tree/${coded}?tab=history`, "added:"],
-    [`tree/${coded}?tab=changes&after=1`, /data set|gap before/],
+    [`tree/${coded}?tab=changes&after=1`, /data set|events missed/],
     [`tree/${coded}/none?find=gpj`, /matches in/],
-    [`locks/${coded}`, "Show its znodes"],
+    [`locks/${coded}`, "Show the lock's znodes"],
     [`sessions?session=${session}`, "/lock-"],
     [`audit/${coded}`, /^set$/],
-    [`tree/${coded}?tab=access`, "of at most"],
+    [`tree/${coded}?tab=access`, "Znode limit"],
   ]) {
     await tab.go(route);
     await isShown(text);
@@ -138,7 +138,7 @@ visit("the command of the dialog creates the same znode, and a deleted one retur
   await grove.call("TreeService/Delete", { path: "/again/x" });
   await tab.go("tree/again/x?tab=history");
   await tab.role("link", /version 0/).click();
-  await tab.press("Put this value back …", "only you");
+  await tab.press("Restore this value …", "only you");
   await tab.confirm("Save");
   assert.deepEqual(await listOf("/again/x"), listFor("ann"));
 });

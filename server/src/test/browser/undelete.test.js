@@ -23,14 +23,14 @@ visit("a deleted subtree returns with its lists, kinds and numbers, and without 
   await grove.call("TreeService/DeleteTree", { path: "/undo" });
   await recorded("/undo", "delete_tree");
 
-  await tab.go("tree/undo/queue", "Its parent is missing, too");
-  await tab.go("tree/undo", "You may not read all of it", "grove history restore /undo --before");
+  await tab.go("tree/undo/queue", "The parent is missing, too");
+  await tab.go("tree/undo", "no permission to read part of the subtree", "grove history restore /undo --before");
   await tab.logIn("root");
-  await tab.press("Edit", "Put it back …");
-  await tab.see("This creates 5 znodes", "It leaves out 2 ephemerals", "1 empty container", "container, 0 bytes");
+  await tab.press("Edit", "Restore …");
+  await tab.see("This creates 5 znodes", "It skips 2 ephemeral znodes", "1 empty container", "container, 0 bytes");
   await tab.isAccessible();
   if (process.env.SCREENSHOTS) await tab.page.screenshot({ path: `${process.env.SCREENSHOTS}/undelete.png` });
-  await tab.confirm("Put back");
+  await tab.confirm("Restore");
 
   assert.equal(await grove.get("/undo/closed"), "two");
   assert.deepEqual((await grove.call("TreeService/GetAcl", { path: "/undo/closed" })).acl, listFor("ann"));
@@ -70,6 +70,6 @@ visit("beyond the kept states, the pages offer commands that show and restore", 
   await tab.go("tree/noise?tab=history", "data set");
   await tab.press("Search further");
   await tab.see("The records end here");
-  assert.equal((await entries.count()) + (await tab.role("list", "Past values").getByRole("listitem").count()), 1021);
-  await tab.go("members", "History reaches back");
+  assert.equal((await entries.count()) + (await tab.role("list", "Recent values").getByRole("listitem").count()), 1021);
+  await tab.go("members", "History covers");
 });

@@ -35,12 +35,12 @@ visit("a user without rights sees what he may, and a sentence for the rest", asy
   await grove.call("TreeService/SetAcl", { path: "/zookeeper", acl: listFor("ann") });
   context.after(() => grove.call("TreeService/SetAcl", { path: "/zookeeper", acl: listFor() }));
   await tab.go("tree/rights?tab=children", "only names are shown", /^closed$/);
-  await tab.go("sessions", "grove sessions", "You have no right");
+  await tab.go("sessions", "grove sessions", "Permission denied");
   await tab.go("tree?find=treasure", "treasure map", "1 match in");
-  await tab.go("audit", "grove audit", "You have no right");
+  await tab.go("audit", "grove audit", "Permission denied");
   await tab.go("locks", "known-holder");
   await tab.lacks("hidden-holder");
-  await tab.go("tree/rights/closed", "You have no right", /^closed$/);
+  await tab.go("tree/rights/closed", "Permission denied", /^closed$/);
   await tab.isAccessible();
   await tab.logIn("ann");
   await tab.see("treasure chest");
@@ -90,7 +90,7 @@ visit("it works below the path of a proxy, and loads nothing from elsewhere", as
   await tab.see("at first");
   await grove.set("/proxied", "arrives live");
   await tab.see("arrives live");
-  await tab.go("members", "Requests in a second");
+  await tab.go("members", "Requests per second");
   const [{ path, httpOnly, sameSite }] = await tab.page.context().cookies();
   assert.deepEqual([path, httpOnly, sameSite], ["/tools/grove/api", true, "Strict"]);
   assert.deepEqual(strays, []);

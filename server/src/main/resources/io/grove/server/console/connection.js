@@ -16,17 +16,17 @@ export function Connection() {
   return h(
     Notice,
     { kind: "error" },
-    h("strong", null, `Member ${me?.member ?? ""} has not answered since `, h(Moment, { at: loss.since }), ". "),
-    "What you see may be old. ",
+    h("strong", null, `Member ${me?.member ?? ""} has not responded since `, h(Moment, { at: loss.since }), ". "),
+    "This page may be out of date. ",
     loss.other && hasText
       ? [
-          "You have text that is not saved: copy it, then ",
-          h("a", { href: continuedAt(loss.other) }, "continue at another member"),
+          "You have unsaved text. Copy it, then ",
+          h("a", { href: continuedAt(loss.other) }, "switch to another member"),
           ".",
         ]
       : others.length
-        ? "This page tries it again, and moves to another member if that answers first."
-        : "This page tries it again every second.",
+        ? "The console is reconnecting, and switches to another member if one responds first."
+        : "The console tries to reconnect every second.",
   );
 }
 
@@ -34,7 +34,7 @@ export function Connection() {
 export function EndedLogin() {
   const user = useStore(loggedOut);
   return user
-    ? h(Notice, { kind: "warning" }, `The login of ${visible(user)} has ended. Nothing more is done in this name.`)
+    ? h(Notice, { kind: "warning" }, `The login of ${visible(user)} has ended. Log in again to continue as this user.`)
     : null;
 }
 
@@ -50,8 +50,8 @@ export function Arrival() {
   return h(
     Notice,
     { kind: "warning" },
-    `Member ${visible(from)} did not answer, so this page continues at ${me.member}. `,
-    !me.user && "A login counts at one member only. ",
+    `Member ${visible(from)} did not respond, so the console switched to ${me.member}. `,
+    !me.user && "A login is valid on one member only. ",
     h("button", { type: "button", onClick: close }, "Close"),
   );
 }

@@ -100,7 +100,9 @@ export function Frame() {
 function Guarded({ content, here }) {
   const [error, reset] = useErrorBoundary();
   useEffect(reset, [here]);
-  return error ? h(Notice, { kind: "error" }, "This page has a defect: ", String(error)) : h(content, { route: here });
+  return error
+    ? h(Notice, { kind: "error" }, "This page failed because of a bug: ", String(error))
+    : h(content, { route: here });
 }
 
 function Unknown() {
@@ -113,7 +115,7 @@ function Health() {
   const returned = useStore(returns);
   useEffect(() => void askEnsemble(), [returned]);
   useRepeated(() => void askEnsemble(), 15_000);
-  if (useStore(lost)) return h("span", { class: "health" }, "No answer");
+  if (useStore(lost)) return h("span", { class: "health" }, "No response");
   if (!value) return error ? null : h("span", { class: "health" }, "…");
   const findings = value.findings ?? [];
   const worst = findings.some(({ severity }) => severity === "outage")
@@ -121,7 +123,7 @@ function Health() {
     : findings.length
       ? "trouble"
       : "well";
-  const text = { outage: "Outage", trouble: `${findings.length} to look at`, well: "All is well" }[worst];
+  const text = { outage: "Outage", trouble: `Problems: ${findings.length}`, well: "Healthy" }[worst];
   return h("a", { class: `health ${worst}`, href: "#/members" }, text);
 }
 
@@ -136,7 +138,7 @@ function EditSwitch() {
     isEditing ? "Editing " : "Read-only ",
     h(
       "button",
-      { type: "button", onClick: () => editing.set(!isEditing), title: "Key: e" },
+      { type: "button", onClick: () => editing.set(!isEditing), title: "Shortcut: e" },
       isEditing ? "Stop editing" : "Edit",
     ),
   );

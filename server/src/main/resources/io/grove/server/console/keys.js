@@ -5,13 +5,13 @@ import { address, go, route } from "./base/route.js";
 import { Dialog } from "./parts/dialog.js";
 
 const keys = [
-  ["/", "search the whole tree"],
-  ["arrows, Home, End", "walk through the tree, open and close"],
-  ["e", "begin to edit, and stop"],
-  ["Ctrl Enter", "compare and save what was typed"],
-  ["1 to 7", "the pages from left to right"],
-  ["Esc", "leave a dialog, or a search"],
-  ["?", "this list"],
+  ["/", "Search the whole tree"],
+  ["arrows, Home, End", "Move through the tree, expand and collapse"],
+  ["e", "Start or stop editing"],
+  ["Ctrl Enter", "Compare and save your changes"],
+  ["1 to 7", "Open a page, counted from the left"],
+  ["Esc", "Close a dialog or leave the search"],
+  ["?", "Show this list"],
 ];
 
 /** The keys of the console, and the list of them. */
@@ -28,11 +28,20 @@ export function Keys() {
   useKey("7", () => go(address("tenants")));
   const close = () => setOpen(false);
   return [
-    h("button", { type: "button", onClick: () => setOpen(true), "aria-label": "Keys", title: "Keys ( ? )" }, "?"),
+    h(
+      "button",
+      {
+        type: "button",
+        onClick: () => setOpen(true),
+        "aria-label": "Keyboard shortcuts",
+        title: "Keyboard shortcuts ( ? )",
+      },
+      "?",
+    ),
     isOpen &&
       h(
         Dialog,
-        { title: "Keys", onClose: close },
+        { title: "Keyboard shortcuts", onClose: close },
         h(
           "dl",
           { class: "facts keys" },

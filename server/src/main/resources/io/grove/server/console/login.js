@@ -42,7 +42,7 @@ export function Login({ me, onDone }) {
     choice({
       label: "Log in with",
       value: kind,
-      values: { name: "Name", token: "Token" },
+      values: { name: "User name", token: "Token" },
       onChoose: (chosen) => {
         setKind(chosen);
         setError(undefined);
@@ -88,26 +88,21 @@ export function User({ me }) {
       h(
         Dialog,
         { title: visible(me.user) || "You are not logged in", onClose: close },
-        h(
-          "p",
-          null,
-          "The ensemble knows you as ",
-          h("strong", null, identities.map(visible).join(", ") || "everyone"),
-          ".",
-        ),
+        h("p", null, "Your identities: ", h("strong", null, identities.map(visible).join(", ") || "everyone"), "."),
         !me.loginNeeded &&
           h("p", null, me.duties.length ? `Your duties are ${me.duties.join(", ")}.` : "You have no duties."),
-        me.expiresMs && h("p", null, "Your login ends with its token, at ", h(Moment, { at: me.expiresMs }), "."),
+        me.expiresMs &&
+          h("p", null, "Your login ends when the token expires, at ", h(Moment, { at: me.expiresMs }), "."),
         me.readOnly && h(Notice, null, "This console is read-only for all users."),
         me.user ? h("button", { type: "button", onClick: logout }, "Log out") : h(Login, { me, onDone: close }),
         h(
           "label",
           null,
-          "Colours",
+          "Theme",
           h(
             "select",
             { value: theme, onChange: (/** @type {any} */ event) => settings.theme.set(event.target.value) },
-            h("option", { value: "system" }, "as the system"),
+            h("option", { value: "system" }, "system default"),
             h("option", { value: "light" }, "light"),
             h("option", { value: "dark" }, "dark"),
           ),
@@ -115,12 +110,12 @@ export function User({ me }) {
         h(
           "label",
           null,
-          "Times",
+          "Time zone",
           h(
             "select",
             { value: zone, onChange: (/** @type {any} */ event) => settings.zone.set(event.target.value) },
-            h("option", { value: "local" }, "in the zone of this computer"),
-            h("option", { value: "utc" }, "in UTC"),
+            h("option", { value: "local" }, "local"),
+            h("option", { value: "utc" }, "UTC"),
           ),
         ),
         h("div", { class: "actions" }, h("button", { type: "button", onClick: close }, "Close")),

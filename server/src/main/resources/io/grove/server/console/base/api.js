@@ -99,7 +99,8 @@ async function send(address, request) {
     if (!request.body || !(error instanceof Refusal) || error.status !== 403 || error.reason !== "AUTH_FAILED")
       throw error;
     await askSelf();
-    if (self.value?.user !== user) throw new Error("Your login has ended, so nothing was done", { cause: error });
+    if (self.value?.user !== user)
+      throw new Error("Your login has ended, so the request was not carried out", { cause: error });
     return open(address, request);
   });
   const token = answer.headers.get(TOKEN_HEADER);
@@ -126,7 +127,7 @@ export async function open(address, request) {
   } catch (error) {
     if (request.signal?.aborted) throw error;
     reportLost();
-    throw new Unreachable(`Member ${self.value?.member ?? ""} does not answer.`);
+    throw new Unreachable(`Member ${self.value?.member ?? ""} is not responding.`);
   } finally {
     clearTimeout(doubt);
   }
@@ -145,9 +146,9 @@ async function refusal(answer) {
   const body = await answer.json().catch(() => undefined);
   if (!body && [502, 503, 504].includes(answer.status)) {
     reportLost();
-    return new Unreachable("The proxy in front of this member does not reach it.");
+    return new Unreachable("The proxy cannot reach this member.");
   }
   const info = body?.details?.[0]?.debug;
-  const message = body?.message ?? `The member answered with status ${answer.status}.`;
+  const message = body?.message ?? `The member returned HTTP status ${answer.status}.`;
   return new Refusal(message, answer.status, info?.reason ?? body?.code ?? "", info?.metadata ?? {});
 }

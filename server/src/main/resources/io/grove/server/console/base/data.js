@@ -75,13 +75,13 @@ export function show(data, form) {
   if (form === "hex") return { text: hexLines(data) };
   const text = textOf(data);
   if (text === undefined)
-    return { text: hexLines(data), problem: "These bytes are no text, so they are shown as such." };
+    return { text: hexLines(data), problem: "The data is not text, so it is shown in hexadecimal." };
   if (form === "text") return { text };
   try {
     return { text: form === "json" ? indented(text) : yaml(text) };
   } catch (error) {
-    if (isTooDeep(error)) return { text, problem: `This is nested too deeply to be shown as ${forms[form]}.` };
-    return { text, problem: `This is no ${forms[form]}: ${messageOf(error)}` };
+    if (isTooDeep(error)) return { text, problem: `The data is nested too deeply to be shown as ${forms[form]}.` };
+    return { text, problem: `The data is not valid ${forms[form]}: ${messageOf(error)}` };
   }
 }
 
@@ -137,8 +137,8 @@ function yaml(text) {
 export function parse(text, form) {
   if (form === "hex") {
     const digits = text.replace(/\s/g, "");
-    if (/[^\da-f]/i.test(digits)) return { problem: "Only the digits 0 to 9 and a to f make hexadecimal data." };
-    if (digits.length % 2) return { problem: "A digit is missing: each byte has two." };
+    if (/[^\da-f]/i.test(digits)) return { problem: "Hexadecimal data may contain only 0-9 and a-f." };
+    if (digits.length % 2) return { problem: "A digit is missing: each byte needs two digits." };
     return { data: Uint8Array.from(digits.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16)) };
   }
   const data = new TextEncoder().encode(text);
@@ -147,8 +147,8 @@ export function parse(text, form) {
     if (form === "yaml") load(text);
     return { data };
   } catch (error) {
-    if (isTooDeep(error)) return { data, warning: `This is nested too deeply to be checked as ${forms[form]}.` };
-    return { data, warning: `This is no valid ${forms[form]}: ${messageOf(error)}` };
+    if (isTooDeep(error)) return { data, warning: `The data is nested too deeply to be checked as ${forms[form]}.` };
+    return { data, warning: `The data is not valid ${forms[form]}: ${messageOf(error)}` };
   }
 }
 

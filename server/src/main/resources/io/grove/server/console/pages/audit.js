@@ -42,7 +42,7 @@ export function AuditPage({ route }) {
   return h(
     "section",
     { class: "page", "aria-labelledby": "title" },
-    h("h1", { id: "title" }, tenant ? `Who did what in ${visible(tenant)}` : "Who did what"),
+    h("h1", { id: "title" }, tenant ? `Audit log of ${visible(tenant)}` : "Audit log"),
     h(Question, { key: `${path} ${user}`, route, reload }),
     error && h(Problem, { error }),
     !value && !error && h(Loading, { what: "the records" }),
@@ -101,7 +101,7 @@ function Question({ route: { path, query }, reload }) {
       h(
         "select",
         { value: since, onChange: (/** @type {any} */ event) => change({ since: event.target.value }) },
-        h("option", { value: "" }, "all that is kept"),
+        h("option", { value: "" }, "all retained records"),
         Object.entries(periodNames).map(([value, text]) => h("option", { key: value, value }, text)),
       ),
     ),
@@ -113,7 +113,7 @@ function Question({ route: { path, query }, reload }) {
         checked: !!refused,
         onChange: (/** @type {any} */ event) => change({ refused: event.target.checked ? "1" : "" }),
       }),
-      " Only refusals",
+      " Only denied requests",
     ),
     h("button", { type: "submit" }, "Show"),
   );
@@ -124,15 +124,15 @@ function Records({ route: { path, query }, answer: { records, more, missing, ena
   // The last millisecond is shown again, because it may have more records.
   const until = String(Math.min(Number(records.at(-1)?.timeMs) + 1, Number(query["until"] ?? Infinity) - 1));
   return [
-    !enabled && h(Notice, { kind: "warning" }, "This member records nothing at present."),
+    !enabled && h(Notice, { kind: "warning" }, "Audit logging is off on this member."),
     !!missing.length &&
-      h(Notice, { kind: "warning" }, `No answer from ${missing.join(", ")}: what was recorded there is missing.`),
+      h(Notice, { kind: "warning" }, `No response from ${missing.join(", ")}: audit records stored there are missing.`),
     records.some(({ outcome }) => outcome === WOULD_REFUSE) &&
       h(
         Notice,
         null,
-        'Requests with "would be refused" were not refused: their path is in report mode. ',
-        "Each caller is named once a minute for each path and permission.",
+        'Requests marked "would be denied" were allowed, because their path is in report mode. ',
+        "Each caller is recorded at most once a minute per path and permission.",
       ),
     records.length
       ? table({
@@ -156,11 +156,15 @@ const tenantColumn = {
 const columnsFor = (path) => [
   { name: "Time", width: "time", cell: (/** @type {AuditRecord} */ { timeMs }) => h(Moment, { at: timeMs }) },
   {
-    name: "Who",
+    name: "Caller",
     cell: (/** @type {AuditRecord} */ record) =>
       h("span", { title: sourceOf(record) }, whoOf(record), h("span", { class: "quiet" }, ` ${record.address ?? ""}`)),
   },
-  { name: "What", width: "medium", cell: (/** @type {AuditRecord} */ { operation }) => operation.replaceAll("_", " ") },
+  {
+    name: "Operation",
+    width: "medium",
+    cell: (/** @type {AuditRecord} */ { operation }) => operation.replaceAll("_", " "),
+  },
   { name: "Znode or subject", cell: (/** @type {AuditRecord} */ record) => subjectOf(record, path) },
   {
     name: "Outcome",
@@ -171,7 +175,7 @@ const columnsFor = (path) => [
         : h(
             "strong",
             { class: outcome === WOULD_REFUSE ? "reported" : "refused", title: detail && visible(detail) },
-            outcome === WOULD_REFUSE ? "would be refused" : outcome,
+            outcome === WOULD_REFUSE ? "would be denied" : outcome,
           ),
   },
   { name: "Zxid", width: "short", isNumber: true, cell: (/** @type {AuditRecord} */ { zxid }) => zxid ?? "0" },
@@ -199,7 +203,7 @@ function subjectOf({ paths = [], detail = "", outcome }, asked) {
 export function whoOf({ identities = [], clientName = "", byService }) {
   if (byService) return "the ensemble itself";
   const names = identities.map(({ scheme, id }) => (scheme === "digest" ? (id ?? "") : `${scheme}:${id ?? ""}`));
-  return names.map(visible).join(", ") || visible(clientName) || "no login";
+  return names.map(visible).join(", ") || visible(clientName) || "anonymous";
 }
 
 /** @param {AuditRecord} record */
@@ -208,7 +212,7 @@ function sourceOf({ clientName = "", address: from, sessionId = "0", member }) {
     visible(clientName),
     from && `from ${from}`,
     sessionId !== "0" && `session ${sessionId}`,
-    member && `at ${member}`,
+    member && `on ${member}`,
   ]
     .filter(Boolean)
     .join(", ");

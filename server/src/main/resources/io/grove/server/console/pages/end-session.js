@@ -30,7 +30,7 @@ export function EndSession({ id, client, onClose, onEnded }) {
     h(
       "p",
       null,
-      `${visible(client) || "Its client"} loses its locks and all its ephemerals at once, and has to begin a new session.`,
+      `${visible(client) || "The client"} immediately loses its locks and ephemeral znodes, and must open a new session.`,
     ),
     error && h(Problem, { error, isWrite: true }),
     h(Command, { command: commandLine("sessions", "kill", id) }),

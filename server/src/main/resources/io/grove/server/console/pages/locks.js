@@ -44,9 +44,13 @@ export function LocksPage({ route }) {
             chosen: route.path,
             columns,
           })
-        : h("p", { class: "quiet" }, locks.length ? "None matches." : "No client holds a lock or waits for one."),
+        : h(
+            "p",
+            { class: "quiet" },
+            locks.length ? "Nothing matches the filter." : "No client holds a lock or waits for one.",
+          ),
     ],
-    h("p", { class: "quiet" }, "Locks that you may not read are left out."),
+    h("p", { class: "quiet" }, "Locks that you have no permission to read are not shown."),
     h(Command, { command: isOpen ? commandLine("locks", route.path) : "grove locks" }),
   );
 }
@@ -86,7 +90,7 @@ function nameOf({ name, client, session }) {
  * @param {Lock} lock
  */
 function holdersOf({ holders }) {
-  return holders.map(nameOf).join(", ") || "between two holders";
+  return holders.map(nameOf).join(", ") || "being handed over";
 }
 
 /** Longer lines of waiting clients are cut. */
@@ -116,16 +120,18 @@ function Detail({ lock, reload }) {
             : h("span", null, nameOf(contender)),
           h("span", null, "since ", h(Moment, { at: contender.since }), ` (${ageOf(contender)})`),
           h("span", { class: "quiet" }, `token ${contender.token}`),
-          contender.mayHold && h("span", { class: "quiet" }, "holds too, if its client is of an earlier release"),
+          contender.mayHold &&
+            h("span", { class: "quiet" }, "may also hold the lock, if its client library is an earlier release"),
           isEditing &&
             mayEnd &&
             h("button", { type: "button", onClick: () => setEnding(contender) }, "End this session …"),
         ),
       ),
     ),
-    lock.waiting.length >= WAITING_MAX && h("p", { class: "quiet" }, `${count(lock.waiting.length)} wait in all.`),
-    isEditing && !mayEnd && h("p", { class: "quiet" }, "Ending a session needs the duty sessions."),
-    h("p", null, h("a", { href: address("tree", lock.path, { tab: "children" }) }, "Show its znodes")),
+    lock.waiting.length >= WAITING_MAX &&
+      h("p", { class: "quiet" }, `${count(lock.waiting.length)} clients are waiting in total.`),
+    isEditing && !mayEnd && h("p", { class: "quiet" }, "Ending a session requires the sessions duty."),
+    h("p", null, h("a", { href: address("tree", lock.path, { tab: "children" }) }, "Show the lock's znodes")),
     ending &&
       h(EndSession, {
         id: ending.session,

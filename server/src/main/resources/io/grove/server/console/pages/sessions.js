@@ -40,9 +40,9 @@ export function SessionsPage({ route }) {
         h(
           Notice,
           { kind: "warning" },
-          `No answer from ${value.missing.join(", ")}: addresses and identities of the clients there are missing.`,
+          `No response from ${value.missing.join(", ")}: addresses and identities of clients connected there are missing.`,
         ),
-      value.hasMore && h(Notice, null, `These are only the first ${count(sessions.length)} sessions.`),
+      value.hasMore && h(Notice, null, `Only the first ${count(sessions.length)} sessions are shown.`),
       h(Filter, {
         route,
         label: "Filter the sessions",
@@ -58,7 +58,7 @@ export function SessionsPage({ route }) {
             chosen: id,
             columns: sessions.some((one) => one.tenant) ? [...columns, tenantColumn] : columns,
           })
-        : h("p", { class: "quiet" }, sessions.length ? "None matches." : "No client is connected."),
+        : h("p", { class: "quiet" }, sessions.length ? "Nothing matches the filter." : "No client is connected."),
     ],
     h(Command, { command: commandLine("sessions", "list", ...(tenant ? ["--tenant", tenant] : [])) }),
   );
@@ -68,7 +68,7 @@ const columns = [
   {
     name: "Client",
     cell: (/** @type {Session} */ { sessionId, clientName }) =>
-      h("a", { href: address("sessions", "/", { session: sessionId }) }, visible(clientName || "without a name")),
+      h("a", { href: address("sessions", "/", { session: sessionId }) }, visible(clientName || "unnamed")),
   },
   { name: "Address", width: "medium", cell: (/** @type {Session} */ { connection }) => connection?.address || "-" },
   { name: "Identities", cell: identityText },
@@ -116,7 +116,7 @@ function labelText(labels = {}) {
 function identityText({ connection }) {
   if (!connection) return "-";
   const { identities, moreIdentities: more } = connection;
-  return identities.map(visible).join(", ") + (more ? ` and ${more} more` : "") || "no login";
+  return identities.map(visible).join(", ") + (more ? ` and ${more} more` : "") || "anonymous";
 }
 
 /** @param {Session} session */
@@ -143,7 +143,7 @@ function Detail({ id, session, reload }) {
     return h(
       "p",
       { class: "card" },
-      `Session ${visible(id)} does not exist: it has ended, and its ephemerals with it.`,
+      `Session ${visible(id)} does not exist. When a session ends, its ephemeral znodes deleted.`,
     );
   const paths = (value?.paths ?? []).toSorted(naturally);
   return h(
@@ -159,20 +159,20 @@ function Detail({ id, session, reload }) {
         ["Identities", session.connection && identityText(session)],
         ["Timeout", session.timeout],
         ["Labels", labelText(session.labels)],
-        ["Connections so far", count(session.attachEpoch)],
+        ["Total connections", count(session.attachEpoch)],
       ],
     }),
-    h("h3", null, "Its ephemerals, which are deleted when it ends"),
+    h("h3", null, "Ephemeral znodes (deleted when the session ends)"),
     error && h(Problem, { error }),
-    value && !paths.length && h("p", { class: "quiet" }, "It has none."),
+    value && !paths.length && h("p", { class: "quiet" }, "There are none."),
     h(
       "ul",
       { class: "paths" },
       paths.map((path) => h("li", { key: path }, h("a", { href: address("tree", path) }, visible(path)))),
     ),
-    value?.nextPageToken && h("p", { class: "quiet" }, `These are the first ${paths.length}.`),
+    value?.nextPageToken && h("p", { class: "quiet" }, `Only the first ${paths.length} are shown.`),
     isEditing && mayEnd && h("button", { type: "button", onClick: () => setEnding(true) }, "End this session …"),
-    isEditing && !mayEnd && h("p", { class: "quiet" }, "Ending a session needs the duty sessions."),
+    isEditing && !mayEnd && h("p", { class: "quiet" }, "Ending a session requires the sessions duty."),
     isEnding &&
       h(EndSession, { id, client: session.clientName ?? "", onClose: () => setEnding(false), onEnded: reload }),
     h(Command, { command: commandLine("sessions", "ephemerals", id) }),

@@ -56,8 +56,8 @@ export function TenantsPage({ route }) {
             chosen: chosen?.tenant.name,
             columns,
           })
-        : h("p", { class: "quiet" }, all.length ? "None matches." : "There are no tenants."),
-      !!all.length && h("p", { class: "quiet" }, `Watches and requests are those at the member ${member}.`),
+        : h("p", { class: "quiet" }, all.length ? "Nothing matches the filter." : "There are no tenants."),
+      !!all.length && h("p", { class: "quiet" }, `Watches and requests are counted on member ${member} only.`),
     ],
     h(Command, { command: "grove tenant list" }),
   );
@@ -74,7 +74,7 @@ function columnOf(name, unit, text) {
     if (limit === "0") return text(used);
     const both = `${text(used)} of ${text(limit)}`;
     return Number(used) >= NEAR * Number(limit)
-      ? h("strong", { class: "refused", title: "Near its limit" }, both)
+      ? h("strong", { class: "refused", title: "Near the limit" }, both)
       : both;
   };
   return { name, isNumber: true, cell };
@@ -104,26 +104,30 @@ function Detail({ usage: { tenant, delayed = "0", refused = "0" } }) {
     "section",
     { class: "card", "aria-label": `Tenant ${tenant.name}` },
     h("h2", null, visible(tenant.name)),
-    tenant.frozen && h(Notice, { kind: "warning" }, "It is frozen for a move, and takes no writes."),
+    tenant.frozen && h(Notice, { kind: "warning" }, "The tenant is frozen for a move and rejects writes."),
     h(Facts, {
       facts: [
         ["Root", h("a", { href: address("tree", tenant.root) }, visible(tenant.root))],
-        ["Delayed requests", count(delayed)],
-        ["Refused requests", count(refused)],
+        ["Throttled requests", count(delayed)],
+        ["Rejected requests", count(refused)],
         ["Busiest clients", value && busiest(value.clients)],
         ["Busiest paths", value && busiest(value.paths)],
       ],
     }),
     error && h(Problem, { error }),
-    h("p", { class: "quiet" }, "All at this member; the busiest with their requests of the last one or two minutes."),
+    h(
+      "p",
+      { class: "quiet" },
+      "Counted on this member only. The busiest clients and paths show requests in the last one to two minutes.",
+    ),
     h(
       "p",
       null,
-      h("a", { href: address("sessions", "/", query) }, "Its sessions"),
+      h("a", { href: address("sessions", "/", query) }, "Sessions of this tenant"),
       ", ",
-      h("a", { href: address("audit", "/", query) }, "its records"),
+      h("a", { href: address("audit", "/", query) }, "Audit log of this tenant"),
     ),
-    h(Command, { label: "The load at all members", command: commandLine("top", "--tenant", tenant.name) }),
+    h(Command, { label: "Load on all members", command: commandLine("top", "--tenant", tenant.name) }),
   );
 }
 

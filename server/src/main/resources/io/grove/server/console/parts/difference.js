@@ -36,7 +36,7 @@ export function Difference({ before, after, label }) {
       h(
         "p",
         { role: "status" },
-        "This is only the first part of the difference. ",
+        "Only the first part of the diff is shown. ",
         h("button", { type: "button", onClick: () => setLimit(4 * limit) }, "Show more"),
       ),
   ];
@@ -55,7 +55,7 @@ function drawn(lines, limit) {
   for (const line of lines) {
     if (isCut && (typeof line === "number" || line.kind === "same")) break;
     if (typeof line === "number") {
-      rows.push(h("div", { class: "skipped" }, counted(line, "equal line")));
+      rows.push(h("div", { class: "skipped" }, counted(line, "unchanged line")));
     } else if (room[line.kind] <= 0) {
       isCut = true;
     } else {
@@ -103,7 +103,7 @@ function folded(text) {
   const characters = Array.from(text);
   return [
     readable(characters.slice(0, BESIDE).join("")),
-    h("span", { class: "skipped" }, ` … ${counted(characters.length - 2 * BESIDE, "equal character")} … `),
+    h("span", { class: "skipped" }, ` … ${counted(characters.length - 2 * BESIDE, "unchanged character")} … `),
     readable(characters.slice(-BESIDE).join("")),
   ];
 }

@@ -29,7 +29,7 @@ export function Moment({ at }) {
  *
  * @param {{ command: string, label?: string }} properties
  */
-export function Command({ command, label = "Same in a shell" }) {
+export function Command({ command, label = "Command line" }) {
   const [isCopied, setCopied] = useState(false);
   useEffect(() => setCopied(false), [command]);
   const copy = () => void navigator.clipboard.writeText(command).then(() => setCopied(true));
@@ -51,15 +51,15 @@ export function Notice({ kind = "plain", children }) {
   return h("div", { class: `notice ${kind}`, role: kind === "error" ? "alert" : "status" }, children);
 }
 
-const UNKNOWN = "The change may or may not have been made: look before you repeat it.";
+const UNKNOWN = "The change may or may not have been made. Check before you retry.";
 
 /** What a refusal means to somebody who reads the page; other refusals say it themselves. */
 /** @type {Record<string, string>} */
 const meanings = {
-  NO_AUTH: "You have no right to see or do this.",
-  NO_LEADER: "The ensemble has no leader now, so this has to wait. The page Members says why.",
-  OUTCOME_UNKNOWN: `The member stopped waiting. ${UNKNOWN}`,
-  OVERLOADED: "The member has too much to do. Try again in a moment.",
+  NO_AUTH: "Permission denied.",
+  NO_LEADER: "The ensemble has no leader. See the Members page for the cause, and try again later.",
+  OUTCOME_UNKNOWN: `The request timed out. ${UNKNOWN}`,
+  OVERLOADED: "The member is overloaded. Try again in a moment.",
 };
 
 /**

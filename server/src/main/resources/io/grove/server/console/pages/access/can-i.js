@@ -7,7 +7,7 @@ import { Command, Notice, Problem, sentence } from "../../parts/small.js";
 /** @typedef {{ allowed?: boolean, reason?: string, error?: Error, command?: string }} Answer */
 
 /** @type {Record<string, string>} */
-const permissions = { read: "read", write: "write", create: "create", delete: "delete", admin: "set the list of" };
+const permissions = { read: "read", write: "write", create: "create", delete: "delete", admin: "set the ACL of" };
 
 const duties = ["observe", "members", "sessions", "backup", "quotas"];
 
@@ -48,7 +48,7 @@ export function CanI({ mayObserve }) {
           "select",
           { value: action, onInput: (/** @type {any} */ event) => setAction(event.target.value) },
           Object.entries(permissions).map(([value, text]) => h("option", { key: value, value }, text)),
-          duties.map((value) => h("option", { key: value, value }, `use the duty ${value}`)),
+          duties.map((value) => h("option", { key: value, value }, `use the ${value} duty`)),
         ),
       ),
       action in permissions &&
@@ -57,10 +57,10 @@ export function CanI({ mayObserve }) {
         h(
           "label",
           null,
-          "As (one identity a line; empty: you)",
+          "As (one identity per line; leave empty for yourself)",
           h("textarea", { name: "as", rows: 1, placeholder: "user:NAME", spellcheck: false }),
         ),
-      h("button", { type: "submit" }, "Ask"),
+      h("button", { type: "submit" }, "Check"),
     ),
     answer.error && h(Problem, { error: answer.error }),
     answer.command && [
@@ -85,7 +85,7 @@ async function ask(action, path, others) {
   const lines = others.split("\n").flatMap((line) => line.trim() || []);
   const identities = lines.map((line) => {
     const [, scheme, id] = /^([^:]+):(.+)$/.exec(line) ?? [];
-    if (!scheme) throw new Error(`An identity is SCHEME:ID, such as user:${visible(line)}`);
+    if (!scheme) throw new Error(`Write an identity as SCHEME:ID, for example user:${visible(line)}`);
     return { scheme, id };
   });
   const name = action.toUpperCase();

@@ -29,10 +29,10 @@ export function AccessPage({ route }) {
     { class: "page flowing access", "aria-labelledby": "title" },
     h("h1", { id: "title" }, "Access"),
     h(CanI, { mayObserve }),
-    !mayObserve && isOwner && h(Notice, null, "You see the roles of your tenants."),
+    !mayObserve && isOwner && h(Notice, null, "Only the roles of your tenants are shown."),
     mayObserve || isOwner
       ? h(WholePolicy, { route })
-      : h(Notice, null, "The list of closed paths, roles and users needs the duty observe."),
+      : h(Notice, null, "Viewing closed paths, roles and users requires the observe duty."),
   );
 }
 
@@ -63,7 +63,7 @@ function WholePolicy({ route }) {
     roles.length
       ? roles.slice(0, SHOWN_MAX).map((role) => h(RoleCard, { key: role.name, role, route }))
       : h("p", { class: "quiet" }, "There are none."),
-    roles.length > SHOWN_MAX && h("p", { class: "quiet" }, `These are the first ${SHOWN_MAX}: use the filter.`),
+    roles.length > SHOWN_MAX && h("p", { class: "quiet" }, `Only the first ${SHOWN_MAX} are shown. Use the filter.`),
     h("h2", null, "Users"),
     users.length ? table({ label: "Users", rows: users, keyOf: ({ name }) => name, columns: ofUsers }) : none,
     h(Command, { command: "grove access show" }),
@@ -85,7 +85,7 @@ const ofPaths = [
     leastRem: 22,
     cell: (/** @type {{ path: string, mode: string }} */ { path, mode }) =>
       mode === "PATH_MODE_REPORT"
-        ? ["report only: ", h("a", { href: address("audit", path, { refused: "1" }) }, "who would be refused")]
+        ? ["report only: ", h("a", { href: address("audit", path, { refused: "1" }) }, "who would be denied")]
         : "closed",
   },
 ];

@@ -16,10 +16,10 @@ import { Loading, Problem } from "../../parts/small.js";
 
 /** @type {Chart[]} */
 const charts = [
-  { title: "Requests in a second", lines: { writes: "writes", reads: "reads" }, unit: "/s" },
-  { title: "Time of the slowest 1 % of requests", lines: { latencyP99Ms: "time" }, unit: " ms" },
+  { title: "Requests per second", lines: { writes: "writes", reads: "reads" }, unit: "/s" },
+  { title: "Request latency (p99)", lines: { latencyP99Ms: "latency" }, unit: " ms" },
   { title: "Connected clients", lines: { connections: "clients" }, unit: "" },
-  { title: "Entries behind the leader", lines: { lag: "entries" }, unit: "" },
+  { title: "Replication lag (log entries)", lines: { lag: "entries" }, unit: "" },
 ];
 
 /** The last hour of this member. */
@@ -28,9 +28,9 @@ export function Charts() {
   return h(
     "section",
     { "aria-labelledby": "load" },
-    h("h2", { id: "load" }, "Last hour of this member"),
+    h("h2", { id: "load" }, "Load on this member in the last hour"),
     error && h(Problem, { error }),
-    !value && !error && h(Loading, { what: "its load" }),
+    !value && !error && h(Loading, { what: "the charts" }),
     value &&
       h(
         "div",

@@ -4,7 +4,7 @@ import { useRepeated } from "../../base/hooks.js";
 import { continuedAt } from "../../base/member.js";
 import { self } from "../../base/self.js";
 import { useStore } from "../../base/store.js";
-import { bytes, count, duration, naturally } from "../../base/text.js";
+import { bytes, count, counted, duration, naturally } from "../../base/text.js";
 import { Command, Loading, Notice, Problem, sentence } from "../../parts/small.js";
 import { Charts } from "./charts.js";
 
@@ -23,7 +23,7 @@ export function MembersPage() {
     value && [
       value.findings?.length
         ? value.findings.map((finding) => h(FindingNotice, { key: finding.sentence, finding }))
-        : h(Notice, { kind: "good" }, "All members answer and have the same state."),
+        : h(Notice, { kind: "good" }, "All members are reachable and have the same state."),
       h(
         "div",
         { class: "members" },
@@ -51,21 +51,21 @@ function FindingNotice({ finding: { severity, sentence: text, next } }) {
 function MemberCard({ member }) {
   const isHere = member.member === useStore(self)?.member;
   const isAway = member.reachable === false;
-  const role = isAway ? "does not answer" : (member.role ?? "unknown");
+  const role = isAway ? "unreachable" : (member.role ?? "unknown");
   /** @type {[string, string | undefined | null | false][]} */
   const facts = [
     ["Address", member.address],
     ["Zone", member.zone],
     ["Not ready", member.not_ready],
-    ["Behind the leader", known(member.lag) && (Number(member.lag) ? `${count(member.lag)} entries` : "nothing")],
-    ["Free disk", known(member.disk_free_bytes) && bytes(member.disk_free_bytes)],
+    ["Lag", known(member.lag) && counted(Number(member.lag), "entry", "entries")],
+    ["Free disk space", known(member.disk_free_bytes) && bytes(member.disk_free_bytes)],
     ["Zxid", known(member.zxid) && String(member.zxid)],
     ["Digest", member.digest],
     ["Znodes", known(member.znodes) && count(member.znodes)],
-    ["Size of the state", stateOf(member)],
-    ["History reaches back", historyOf(member)],
-    ["Clients here", known(member.connections) && count(member.connections)],
-    ["Runs for", known(member.uptime_ms) && duration(Number(member.uptime_ms))],
+    ["State size", stateOf(member)],
+    ["History covers", historyOf(member)],
+    ["Connections", known(member.connections) && count(member.connections)],
+    ["Uptime", known(member.uptime_ms) && duration(Number(member.uptime_ms))],
     ["Version", member.version && versionOf(member)],
     ["Commit", member.commit],
   ];
@@ -77,7 +77,7 @@ function MemberCard({ member }) {
       null,
       member.member ?? member.address,
       h("span", { class: `badge role ${role.replaceAll(" ", "-")}` }, role),
-      isHere && h("span", { class: "badge" }, "this page"),
+      isHere && h("span", { class: "badge" }, "this console"),
     ),
     h(
       "dl",
@@ -103,7 +103,7 @@ function stateOf({ state_bytes: size = 0, state_bytes_max: most = 0 }) {
 function historyOf({ history }) {
   if (!history) return undefined;
   const age = duration(Date.now() - Date.parse(history.time));
-  return `${age}, to zxid ${history.zxid}${history.bytes ? ` (${bytes(history.bytes)})` : ""}`;
+  return `${age}, from zxid ${history.zxid}${history.bytes ? ` (${bytes(history.bytes)})` : ""}`;
 }
 
 /** @param {unknown} value */
@@ -113,5 +113,5 @@ function known(value) {
 
 /** @param {Member} member */
 function versionOf({ version, feature_level: level = 0, known_feature_level: most = 0 }) {
-  return most > level ? `${version}, upgrade not finished (level ${level} of ${most})` : version;
+  return most > level ? `${version}, upgrade not finished (feature level ${level} of ${most})` : version;
 }

@@ -36,9 +36,9 @@ function AccessList({ path, aversion }) {
   return h(
     "section",
     null,
-    h("h2", null, "Access list"),
+    h("h2", null, "ACL"),
     error && h(Problem, { error }),
-    !value && !error && h(Loading, { what: "the list" }),
+    !value && !error && h(Loading, { what: "the ACL" }),
     value &&
       h(
         "table",
@@ -49,7 +49,7 @@ function AccessList({ path, aversion }) {
           h(
             "tr",
             null,
-            h("th", { scope: "col" }, "Who"),
+            h("th", { scope: "col" }, "Identity"),
             permissions.map((name) => h("th", { scope: "col", key: name }, name.toLowerCase())),
           ),
         ),
@@ -75,12 +75,12 @@ function AccessList({ path, aversion }) {
     h(
       "p",
       { class: "quiet" },
-      "It allows what any of its lines allows. It does not hold for children. ",
+      "A request is allowed if any entry allows it. Children do not inherit the ACL. ",
       "At and below a ",
       h("a", { href: address("access") }, "closed path"),
       ", a request also needs a grant.",
     ),
-    isEditing && value && h("button", { type: "button", onClick: () => setOpen(true) }, "Change the list …"),
+    isEditing && value && h("button", { type: "button", onClick: () => setOpen(true) }, "Change the ACL …"),
     isOpen && value && h(AclDialog, { path, entries, stat: value.stat, onClose: () => setOpen(false), reload }),
     h(Command, { command: commandLine("acl", "get", path) }),
   );
@@ -102,7 +102,7 @@ function Quotas({ path }) {
     null,
     h("h2", null, "Quotas"),
     error && h(Problem, { error }),
-    quotas && !quotas.length && h("p", null, "No quota limits this znode."),
+    quotas && !quotas.length && h("p", null, "No quota applies to this znode."),
     !!quotas?.length &&
       h(
         "table",
@@ -113,7 +113,7 @@ function Quotas({ path }) {
           h(
             "tr",
             null,
-            ["Path", "Znodes", "of at most", "Data", "of at most"].map((name, at) =>
+            ["Path", "Znodes", "Znode limit", "Data", "Data limit"].map((name, at) =>
               h("th", { scope: "col", key: at }, name),
             ),
           ),
@@ -127,7 +127,7 @@ function Quotas({ path }) {
     isEditing && quotas && h("button", { type: "button", onClick: () => setOpen(true) }, "Set a quota here …"),
     isEditing &&
       !hasDuty &&
-      h("p", { class: "quiet" }, "At, above and below a closed path, a quota needs the duty quotas."),
+      h("p", { class: "quiet" }, "Setting a quota at, above or below a closed path requires the quotas duty."),
     isOpen &&
       h(QuotaDialog, {
         path,
@@ -158,7 +158,7 @@ function QuotaLine({ usage: { path, quota = {}, count: used, bytes: size } }) {
  * @param {(number: string) => string} text
  */
 function limits(hard, soft, text) {
-  const parts = [hard !== undefined && text(hard), soft !== undefined && `${text(soft)} (only reported)`];
+  const parts = [hard !== undefined && text(hard), soft !== undefined && `${text(soft)} (soft limit)`];
   return parts.filter(Boolean).join(", ") || "-";
 }
 

@@ -74,7 +74,7 @@ function AclField({ typed: { text, lines, bad }, onInput }) {
     h(
       "label",
       null,
-      "One line for each identity: scheme:id:permissions, with r for read, w write, c create, d delete, a admin",
+      "One entry per line, as scheme:id:permissions (r read, w write, c create, d delete, a admin)",
       h("textarea", {
         value: text,
         rows: Math.max(lines.length + 1, 2),
@@ -83,7 +83,7 @@ function AclField({ typed: { text, lines, bad }, onInput }) {
       }),
     ),
     h("p", { class: "quiet" }, "For example world:anyone:r, user:NAME:rw, sasl:NAME:r or jwt:ISSUER/SUBJECT:r."),
-    bad && h(Notice, { kind: "error" }, `This line is no entry: ${visible(bad)}`),
+    bad && h(Notice, { kind: "error" }, `This line is not a valid ACL entry: ${visible(bad)}`),
   ];
 }
 
@@ -100,7 +100,7 @@ export function useNewAcl(parent) {
   const { value: inherited, error } = useLoaded(async () => (parent ? inheritable(parent) : ""), [parent]);
   const [text, setText] = useState(/** @type {string | undefined} */ (undefined));
   const offers = [
-    { name: "as at the parent", list: inherited },
+    { name: "same as parent", list: inherited },
     { name: "only you", list: hasLogin ? ONLY_ME : "" },
     { name: "everyone", list: "world:anyone:rwcda" },
   ].filter(({ list }) => list);
@@ -109,7 +109,7 @@ export function useNewAcl(parent) {
   const fields = h(
     "fieldset",
     null,
-    h("legend", null, "Who has access"),
+    h("legend", null, "ACL"),
     h(
       "div",
       { class: "choice" },
@@ -123,7 +123,7 @@ export function useNewAcl(parent) {
     ),
     isKnown &&
       !inherited &&
-      h("p", { class: "quiet" }, "The parent's list cannot be copied: you do not see all of it."),
+      h("p", { class: "quiet" }, "The parent's ACL cannot be copied, because part of it is hidden from you."),
     h(AclField, { typed, onInput: setText }),
   );
   return { ...typed, fields };
@@ -173,9 +173,9 @@ export function AclDialog({ path, entries, stat, onClose, reload }) {
   };
   return h(
     Dialog,
-    { title: `Access list of ${visible(path)}`, onClose, isWide: true },
+    { title: `ACL of ${visible(path)}`, onClose, isWide: true },
     isMasked(entries)
-      ? h(Notice, { kind: "warning" }, "You may read this list, but not change it: that takes the permission admin.")
+      ? h(Notice, { kind: "warning" }, "You can read this ACL, but changing it requires the admin permission.")
       : h(AclField, { typed, onInput: setText }),
     !bad && text !== before && h(Difference, { before, after: lines.join("\n"), label: "Changes" }),
     error && h(Problem, { error, isWrite: true }),

@@ -21,7 +21,7 @@ const happenings = {
   EVENT_TYPE_NODE_DELETED: "deleted",
   EVENT_TYPE_NODE_DATA_CHANGED: "data set",
   EVENT_TYPE_NODE_CHILDREN_CHANGED: "children changed",
-  EVENT_TYPE_RESYNC: "gap before this",
+  EVENT_TYPE_RESYNC: "events missed",
 };
 
 /**
@@ -69,11 +69,11 @@ export function ChangesTab({ path, node, reload }) {
       h(
         Notice,
         { kind: "warning" },
-        "Changes may be missing: the member did not keep all of them until this page asked.",
+        "Changes may be missing: the member had discarded some before this page requested them.",
       ),
     !error &&
       !changes.length &&
-      h(Notice, null, `Waiting for changes at and below ${visible(path)}. They appear here at once.`),
+      h(Notice, null, `Waiting for changes at and below ${visible(path)}. They appear as they happen.`),
     !!changes.length &&
       table({
         label: "Changes",
@@ -81,7 +81,7 @@ export function ChangesTab({ path, node, reload }) {
         keyOf: (change) => String(change.number),
         columns: [
           { name: "Seen", width: "time", cell: (/** @type {Change} */ { seenAt }) => h(Moment, { at: seenAt }) },
-          { name: "What", width: "medium", cell: (/** @type {Change} */ { type }) => happenings[type ?? ""] ?? type },
+          { name: "Event", width: "medium", cell: (/** @type {Change} */ { type }) => happenings[type ?? ""] ?? type },
           {
             name: "Znode",
             leastRem: 8,

@@ -44,8 +44,8 @@ export function ChildrenTab({ path, node }) {
     choice({ label: "Which children", value: filter, values: filters, onChoose: setFilter }),
     error && h(Problem, { error }),
     children.some(({ stat }) => !stat) &&
-      h(Notice, null, "For the children that you may not read, only names are shown."),
-    !isNatural && h("p", { class: "quiet" }, "This long list is sorted by characters: 10 is before 2."),
+      h(Notice, null, "For children that you have no permission to read, only names are shown."),
+    !isNatural && h("p", { class: "quiet" }, "Long lists are sorted lexicographically: 10 comes before 2."),
     !children.length && !error && h("p", { class: "quiet" }, isLoading ? "Loading …" : "There are none."),
     !!children.length &&
       table({

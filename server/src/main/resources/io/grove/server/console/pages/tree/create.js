@@ -11,8 +11,8 @@ import { useNewAcl } from "./acl.js";
 /** Ephemeral znodes need a session, which a page does not have. */
 const modes = {
   PERSISTENT: { text: "persistent", flags: [] },
-  PERSISTENT_SEQUENTIAL: { text: "persistent, with a number after its name", flags: ["-s"] },
-  CONTAINER: { text: "container: deleted after its last child", flags: ["-c"] },
+  PERSISTENT_SEQUENTIAL: { text: "persistent sequential: a number is appended to the name", flags: ["-s"] },
+  CONTAINER: { text: "container: deleted when its last child is gone", flags: ["-c"] },
 };
 
 /** @typedef {keyof typeof modes} Mode */

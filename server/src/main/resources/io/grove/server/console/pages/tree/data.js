@@ -36,7 +36,7 @@ export function DataTab({ path, node, reload }) {
       ? h(Editor, { path, node, form, onForm: setForm, reload, hasFocus: hasBegunHere })
       : [
           draftOf(path) &&
-            h(Notice, { kind: "warning" }, "You have text for this znode that is not saved. Edit shows it."),
+            h(Notice, { kind: "warning" }, "You have unsaved changes to this znode. Press Edit to see them."),
           choice({ label: "Show the data as", value: form, values: forms, onChoose: setForm }),
           h(Content, { node, data, form }),
         ],
@@ -57,8 +57,8 @@ function Content({ node, data, form }) {
   return [
     problem && h(Notice, { kind: "warning" }, problem),
     h("pre", { class: "data", tabIndex: 0, role: "region", "aria-label": "Data" }, shown),
-    shown !== part && h("p", { class: "quiet" }, "The data has invisible characters, shown as \\u and their number."),
-    isCut && h("button", { type: "button", onClick: () => setWhole(true) }, "Show all of it"),
+    shown !== part && h("p", { class: "quiet" }, "The data has invisible characters, shown as \\u escapes."),
+    isCut && h("button", { type: "button", onClick: () => setWhole(true) }, "Show all"),
   ];
 }
 
@@ -67,7 +67,7 @@ export const kinds = {
   NODE_KIND_PERSISTENT: "persistent",
   NODE_KIND_EPHEMERAL: "ephemeral",
   NODE_KIND_CONTAINER: "container",
-  NODE_KIND_TTL: "with a time to live",
+  NODE_KIND_TTL: "TTL",
 };
 
 /** @param {{ stat: Stat }} properties */
@@ -82,7 +82,7 @@ function Metadata({ stat }) {
       ["Children", count(stat.numChildren)],
       ["Kind", kinds[stat.kind ?? ""]],
       ["Session", owner !== "0" && h("a", { href: address("sessions", "/", { session: owner }) }, owner)],
-      ["Time to live", Number(stat.ttlMs) > 0 && duration(Number(stat.ttlMs))],
+      ["TTL", Number(stat.ttlMs) > 0 && duration(Number(stat.ttlMs))],
       ["Changed at zxid", stat.mzxid ?? "0"],
       ["Created at zxid", stat.czxid ?? "0"],
     ],

@@ -37,14 +37,14 @@ export function DeleteDialog({ path, node, onClose }) {
       h(
         Notice,
         { kind: "warning" },
-        `The deletion has stopped. It has deleted ${isUnsure ? "at least " : ""}${counted(deleted.before, "znode")}.`,
+        `The deletion stopped after deleting ${isUnsure ? "at least " : ""}${counted(deleted.before, "znode")}.`,
       ),
     error && h(Problem, { error, isWrite: true }),
-    content ? h(Plan, { content, isInParts }) : !unknown && h(Loading, { what: "what is below it" }),
+    content ? h(Plan, { content, isInParts }) : !unknown && h(Loading, { what: "the subtree" }),
     unknown && h(Problem, { error: unknown }),
     isStoppable && [
       h("progress", { value: deleted.now, max: znodes, "aria-label": "Deleted znodes" }),
-      h("p", { role: "status" }, `${count(deleted.now)} of ${count(znodes)} znodes are deleted.`),
+      h("p", { role: "status" }, `${count(deleted.now)} of ${count(znodes)} znodes deleted.`),
     ],
     content &&
       h(Command, {
@@ -67,10 +67,10 @@ function Plan({ content: { znodes, dataBytes }, isInParts }) {
   return h(
     "p",
     null,
-    znodes > 1 ? `This deletes it and its ${counted(znodes - 1, "descendant")}, ` : "This deletes one znode, ",
-    `${bytes(dataBytes)} of data in all.`,
+    znodes > 1 ? `This deletes the znode and its ${counted(znodes - 1, "descendant")}, ` : "This deletes one znode, ",
+    `${bytes(dataBytes)} of data in total.`,
     isInParts &&
-      " That is too much for one step, so it goes in parts, the top last. If it stops, the deleted parts stay deleted.",
+      " The subtree is too large for one transaction, so it is deleted in parts, its root last. Stopping does not restore the deleted parts.",
   );
 }
 

@@ -66,10 +66,10 @@ export function Editor({ path, node, form, onForm, reload, hasFocus }) {
       h(
         Notice,
         { kind: "warning" },
-        "Another client has changed this znode at ",
+        "Another client changed this znode at ",
         h(Moment, { at: node.stat?.mtimeMs }),
         ", while you were typing. ",
-        h("button", { type: "button", onClick: () => restart(node) }, "Drop my text"),
+        h("button", { type: "button", onClick: () => restart(node) }, "Discard my changes"),
       ),
     h("textarea", {
       ref: field,

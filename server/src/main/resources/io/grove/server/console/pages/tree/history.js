@@ -19,7 +19,7 @@ import { Timeline } from "./timeline.js";
 /** @typedef {"before" | "now"} Other */
 
 /** @type {Record<Other, string>} */
-const others = { before: "With the value before it", now: "With the present value" };
+const others = { before: "With the previous value", now: "With the current value" };
 
 /**
  * The values that a znode had, as far as the member keeps them, and how to return to one of them.
@@ -40,14 +40,15 @@ export function HistoryTab({ path, node, reload }) {
   return h(
     "div",
     { class: "tab" },
-    value && h("p", { class: "quiet" }, "Members keep past values in memory for a short time. The newest is first."),
+    value &&
+      h("p", { class: "quiet" }, "Members keep recent values in memory for a short time. The newest is listed first."),
     value
       ? h(
           "div",
           { class: "history" },
           h(
             "ol",
-            { "aria-label": "Past values" },
+            { "aria-label": "Recent values" },
             past.map((one) =>
               h(
                 "li",
@@ -70,7 +71,7 @@ export function HistoryTab({ path, node, reload }) {
           ),
           h(Comparison, { key: value.zxid, path, node, value, before: past[at + 1], reload }),
         )
-      : h("p", null, "The member keeps no value of this znode in memory."),
+      : h("p", null, "The member has no value of this znode in memory."),
     value && h(Command, { command: commandLine("get", path, ...(at > 0 ? ["--at-zxid", value.zxid] : [])) }),
     h(Timeline, { key: path, path, before: Number(past.at(-1)?.zxid ?? Infinity) }),
   );
@@ -106,18 +107,18 @@ function Comparison({ path, node, value, before, reload }) {
     "div",
     null,
     choice({ label: "Compare", value: other, values: others, onChoose: setOther }),
-    other === "before" && !before && h("p", { class: "quiet" }, "No earlier value is kept."),
+    other === "before" && !before && h("p", { class: "quiet" }, "No earlier value is available."),
     h(Difference, { before: old, after: now, label: "Differences" }),
     isEditing &&
       !value.deleted &&
       !isPresent &&
-      h("button", { type: "button", class: "main", onClick: () => setSaving(true) }, "Put this value back …"),
+      h("button", { type: "button", class: "main", onClick: () => setSaving(true) }, "Restore this value …"),
     isSaving &&
       h(SaveDialog, {
         path,
         node,
         data,
-        title: `Put back the data of ${visible(path)}`,
+        title: `Restore the data of ${visible(path)}`,
         onClose: () => setSaving(false),
         onSaved: () => go(address("tree", path, { tab: "history" })),
         reload,

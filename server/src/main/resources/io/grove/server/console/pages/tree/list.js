@@ -177,7 +177,7 @@ function Line({ folders, row, id, glance, isChosen, onChoose }) {
     h("span", { class: `twist${isFolder ? (isOpen ? " open" : " closed") : ""}`, onClick: toggle }),
     h("span", { class: "name" }, visible(row.name)),
     glance?.isChanged && !isChosen && h("span", { class: "badge news" }, "changed"),
-    glance?.isForbidden && h("span", { class: "badge" }, "no right"),
+    glance?.isForbidden && h("span", { class: "badge" }, "no permission"),
     glance?.stat?.kind === "NODE_KIND_EPHEMERAL" && h("span", { class: "badge" }, "ephemeral"),
     !!glance?.stat?.numChildren &&
       h("span", { class: "children quiet" }, counted(glance.stat.numChildren, "child", "children")),

@@ -9,10 +9,10 @@ import { Command, Notice, Problem } from "../../parts/small.js";
 
 /** @type {{ name: keyof Quota, text: string, flag: string }[]} */
 const fields = [
-  { name: "hardCount", text: "Largest number of znodes", flag: "--count" },
-  { name: "hardBytes", text: "Largest number of bytes of data", flag: "--bytes" },
-  { name: "softCount", text: "More znodes than this are only reported", flag: "--soft-count" },
-  { name: "softBytes", text: "More bytes than this are only reported", flag: "--soft-bytes" },
+  { name: "hardCount", text: "Hard limit on znodes", flag: "--count" },
+  { name: "hardBytes", text: "Hard limit on data bytes", flag: "--bytes" },
+  { name: "softCount", text: "Soft limit on znodes (reported, not enforced)", flag: "--soft-count" },
+  { name: "softBytes", text: "Soft limit on data bytes (reported, not enforced)", flag: "--soft-bytes" },
 ];
 
 /**
@@ -43,7 +43,7 @@ export function QuotaDialog({ path, usage, onClose, reload }) {
   return h(
     Dialog,
     { title: `Quota of ${visible(path)}`, onClose },
-    h("p", null, "It holds for the znode and everything below it. Without any number the quota is removed."),
+    h("p", null, "The quota applies to this znode and its subtree. Leave all fields empty to remove it."),
     fields.map(({ name, text }) =>
       h(
         "label",
@@ -56,7 +56,7 @@ export function QuotaDialog({ path, usage, onClose, reload }) {
         }),
       ),
     ),
-    bad && h(Notice, { kind: "error" }, `This is no whole number: ${quota[bad.name]}`),
+    bad && h(Notice, { kind: "error" }, `Not a whole number: ${quota[bad.name]}`),
     error && h(Problem, { error, isWrite: true }),
     h(Command, {
       command: given.length ? commandLine("quota", "set", path, ...flags) : commandLine("quota", "rm", path),

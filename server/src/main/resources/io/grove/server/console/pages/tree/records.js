@@ -41,7 +41,7 @@ export class Records {
   /** Asks for one page of each member that is behind, and returns the records whose turn has come. */
   async next() {
     if (!ensemble.value.value) await askEnsemble();
-    if (!ensemble.value.value) throw ensemble.value.error ?? new Error("The members are unknown");
+    if (!ensemble.value.value) throw ensemble.value.error ?? new Error("The member list is not available");
     this.#open ??= ensemble.value.value.members.map(({ member = "" }) => ({ member, token: "", reached: Infinity }));
     const behind = this.#open.filter(({ reached }) => reached === this.#frontier());
     /** @type {{ records?: AuditRecord[], next?: string, enabled?: boolean }[]} */

@@ -80,7 +80,7 @@ export class Removal {
   async #tryPart(paths) {
     const { znodes } = await contentAt(this.#top.path);
     this.#signal.throwIfAborted();
-    if (znodes > this.#left) throw new Error("Other clients have created znodes here since they were counted");
+    if (znodes > this.#left) throw new Error("Other clients have created znodes here since the subtree was counted");
     const limit = Math.floor(AT_ONCE_MAX / paths.length);
     const operations = [{ check: this.#top }, ...paths.map((path) => ({ deleteTree: { path, limit } }))];
     try {

@@ -56,14 +56,14 @@ export function SaveDialog({
     { title, onClose, isWide: true },
     h(Difference, { before, after, label: "Changes" }),
     !compared.stat && [
-      h(Notice, { kind: "warning" }, "Only this znode is created again: persistent, and with this list."),
+      h(Notice, { kind: "warning" }, "Only this znode is recreated, as a persistent znode with the ACL below."),
       fields,
     ],
     isRefused || (isOvertaken && !error)
       ? h(
           Notice,
           { kind: "error" },
-          h("strong", null, "Not saved: another client has changed this znode meanwhile. "),
+          h("strong", null, "Not saved: another client changed this znode first. "),
           "Your text is still here. ",
           isOvertaken &&
             h(

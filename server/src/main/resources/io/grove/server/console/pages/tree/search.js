@@ -128,7 +128,7 @@ export function SearchResults({ route }) {
           ),
         ),
     ),
-    summary?.more && h(Notice, null, `There are more than ${MATCHES_MAX}. A longer text finds fewer.`),
+    summary?.more && h(Notice, null, `There are more than ${MATCHES_MAX} matches. Use a more specific search.`),
     h(Command, { command: `grove scan / --data | grep -iF -- ${shellWord(find)}` }),
   );
 }

@@ -18,7 +18,7 @@ const ENTRIES = 20;
 const ROUNDS = 20;
 
 /** @type {Record<string, string>} */
-const happenings = { create: "created", set: "data set", set_acl: "list set", expire_znode: "expired" };
+const happenings = { create: "created", set: "data set", set_acl: "ACL set", expire_znode: "expired" };
 
 /**
  * The changes of a znode that are older than the values in the member's memory.
@@ -39,7 +39,7 @@ export function Timeline({ path, before }) {
             h(
               Notice,
               null,
-              "Values have left the memory since this search. ",
+              "The member has dropped more values from memory since this search. ",
               h("button", { type: "button", onClick: () => setSearched(before) }, "Search again"),
             ),
           h(Entries, { key: searched, path, before: searched, members }),
@@ -47,10 +47,10 @@ export function Timeline({ path, before }) {
       : h(
           "p",
           { class: "quiet" },
-          "They come from the audit records, which need the duty observe, or the role of the tenant's owners.",
+          "Earlier changes come from the audit log, which requires the observe duty or ownership of the tenant.",
         ),
     h(Command, {
-      label: "All changes with their values, for the duty backup and owners of the tenant",
+      label: "List all changes with their values (requires the backup duty or ownership of the tenant)",
       command: historyCommand(members, "list", path),
     }),
   );
@@ -64,9 +64,13 @@ function Entries({ path, before, members }) {
   const warning = (/** @type {Set<string>} */ names, /** @type {string} */ text) =>
     !!names.size && h(Notice, { kind: "warning" }, `${text} ${[...names].join(", ")}: changes may be missing.`);
   return [
-    h("p", { class: "quiet" }, "From the audit records, which have no values. Each command prints the value."),
-    warning(records.silent, "No answer from"),
-    warning(records.switchedOff, "The audit is switched off at"),
+    h(
+      "p",
+      { class: "quiet" },
+      "From the audit log, which stores no values. Run the command under a change to see its value.",
+    ),
+    warning(records.silent, "No response from"),
+    warning(records.switchedOff, "Audit logging is off on"),
     !!entries.length &&
       h(
         "ol",
@@ -81,7 +85,7 @@ function Entries({ path, before, members }) {
         : h(
             "p",
             { class: "quiet" },
-            "The records end here. Members delete old ones, and have none of a time without audit.",
+            "The records end here. Members delete old records, and write none while audit logging is off.",
           ),
   ];
 }
@@ -126,7 +130,12 @@ function Entry({ path, record, members }) {
   const { timeMs, zxid = "0", operation, paths: [about = path] = [], member, detail = "" } = record;
   const moment = h(Moment, { at: timeMs });
   if (operation === LOST)
-    return h("li", null, moment, h("strong", { class: "refused" }, ` A gap: at ${member}, ${visible(detail)}.`));
+    return h(
+      "li",
+      null,
+      moment,
+      h("strong", { class: "refused" }, ` Gap in the audit log of ${member}: ${visible(detail)}.`),
+    );
   const isGone = isDeletion(record);
   const what = happenings[operation] ?? (about === path ? "deleted" : `deleted with ${visible(about)}`);
   return h(
@@ -137,7 +146,7 @@ function Entry({ path, record, members }) {
     ` by ${whoOf(record)}`,
     h("span", { class: "quiet" }, ` ${record.address ?? ""}`),
     isBeyondHistory(members, Number(zxid) - Number(isGone))
-      ? h("p", { class: "quiet" }, `Zxid ${zxid}. The history of no member reaches back to it.`)
+      ? h("p", { class: "quiet" }, `Zxid ${zxid}. No member's history goes back that far.`)
       : h(Command, { label: "", command: historyCommand(members, "show", path, isGone ? "--before" : "--at", zxid) }),
   );
 }

@@ -32,15 +32,15 @@ const NAMED_MAX = 100;
 
 /** @type {Record<string, string>} */
 const obstacles = {
-  unkept: "The member no longer has the state before the deletion in memory, or you may not read it.",
-  unreadable: "You may not read all of it.",
-  policy_changed: "A closed path protected it, and the policy has changed since.",
-  too_large: "It is too large for one commit.",
+  unkept: "The member no longer has the state before the deletion in memory, or you have no permission to read it.",
+  unreadable: "You have no permission to read part of the subtree.",
+  policy_changed: "The subtree was under a closed path, and the access policy has changed since the deletion.",
+  too_large: "The subtree is too large for one transaction.",
   began_earlier: "The deletion may have begun before the oldest state in the member's memory.",
-  hidden_hashes: "Its lists have hashes of passwords that you may not see.",
-  forbids_children: "One of its lists would not let you create the children.",
-  sequential: "It has sequential children. Their numbers can continue only after the upgrade is finished.",
-  numbers: "Its versions or sequence numbers could not continue.",
+  hidden_hashes: "The subtree's ACLs contain password hashes that are hidden from you.",
+  forbids_children: "An ACL in the subtree would not let you create the children.",
+  sequential: "The subtree has sequential znodes, whose numbering can be preserved only after the upgrade is finished.",
+  numbers: "The subtree's versions or sequence numbers could not be preserved.",
 };
 
 /**
@@ -56,7 +56,7 @@ export function Undelete({ path, reload }) {
   const { value, error } = useLoaded(() => wayBack(path, isObserver, search.signal), [path, isObserver]);
   const list = h(Command, { label: "Find the zxid of the deletion", command: historyCommand(members, "list", path) });
   if (!value)
-    return error ? h("div", { class: "undelete" }, h(Problem, { error }), list) : h(Loading, { what: "its past" });
+    return error ? h("div", { class: "undelete" }, h(Problem, { error }), list) : h(Loading, { what: "the history" });
   const { plan, deletion, hasParent } = value;
   const before = plan.before ?? deletion?.first.zxid;
   const parts = plan.obstacle === "too_large" ? ["--in-parts"] : [];
@@ -68,27 +68,35 @@ export function Undelete({ path, reload }) {
       return h(
         "p",
         null,
-        "Its parent is missing, too. Begin at ",
+        "The parent is missing, too. Start with ",
         h("a", { href: address("tree", parent) }, visible(parent)),
         ".",
       );
     if (plan.obstacle === "ephemeral" || /_session$/.test(deletion?.last.operation ?? ""))
-      return h("p", null, "It was ephemeral, so only its client can create it again.");
+      return h("p", null, "The znode was ephemeral, so only its client can recreate it.");
     if (plan.obstacle === "empty_container")
-      return h("p", null, "It was a container without lasting children, so the ensemble would delete it again.");
+      return h(
+        "p",
+        null,
+        "The znode was a container without persistent children, so the ensemble would delete it again.",
+      );
     if (plan.operations) return h(Offer, { path, plan, command, reload });
     if (before && isBeyondHistory(members, Number(before) - 1))
-      return h("p", null, "The history of no member reaches back to the deletion. Only a backup can have it.");
+      return h(
+        "p",
+        null,
+        "No member's history goes back to the deletion. The znode can be restored only from a backup.",
+      );
     return [
       h(
         "p",
         null,
         isKnown
-          ? `The console cannot put it back. ${obstacles[plan.obstacle ?? "unkept"]}`
-          : "If it was deleted, the command line can put it back.",
+          ? `The console cannot restore this znode. ${obstacles[plan.obstacle ?? "unkept"]}`
+          : "If this znode was deleted, you can restore it on the command line.",
       ),
       (!before || deletion?.isSure === false) && list,
-      h(Command, { label: "With the duty backup, this shows what returns, and does it with --yes", command }),
+      h(Command, { label: "Preview the restore, then add --yes to apply it (requires the backup duty)", command }),
     ];
   };
   return h(
@@ -101,7 +109,7 @@ export function Undelete({ path, reload }) {
         "The deletion began at ",
         h(Moment, { at: plan.time ?? deletion?.first.timeMs }),
         `, with zxid ${before}${deletion ? `, by ${whoOf(deletion.last)}` : ""}.`,
-        !deletion?.isSure && " This is an estimate, because audit records are missing or closed to you.",
+        !deletion?.isSure && " This is an estimate, because audit records are missing or hidden from you.",
       ),
     way(),
   );
@@ -141,9 +149,9 @@ function Offer({ path, plan, command, reload }) {
   const isAllowed = mayEdit(useStore(self));
   return [
     isEditing
-      ? h("button", { type: "button", class: "main", onClick: () => setOpen(true) }, "Put it back …")
-      : isAllowed && h("p", null, "Press Edit to put it back."),
-    h(Command, { label: "Same in a shell, with --yes", command }),
+      ? h("button", { type: "button", class: "main", onClick: () => setOpen(true) }, "Restore …")
+      : isAllowed && h("p", null, "Press Edit to restore this znode."),
+    h(Command, { label: "Command line (add --yes to apply)", command }),
     isOpen && h(UndeleteDialog, { path, plan, command, reload, onClose: () => setOpen(false) }),
   ];
 }
@@ -160,16 +168,16 @@ function UndeleteDialog({ path, plan, command, reload, onClose }) {
   };
   return h(
     Dialog,
-    { title: `Put back ${visible(path)}`, onClose, isWide: true },
+    { title: `Restore ${visible(path)}`, onClose, isWide: true },
     h(
       "p",
       null,
-      `This creates ${counted(operations.length, "znode")} in one commit, with the data, lists and kinds from before zxid ${before}.`,
-      continuesNumbers && " Versions and sequence numbers continue.",
-      ephemerals > 0 && ` It leaves out ${counted(ephemerals, "ephemeral")}.`,
-      emptyContainers > 0 && ` It leaves out ${counted(emptyContainers, "empty container")}.`,
+      `This creates ${counted(operations.length, "znode")} in one transaction, with the data, ACLs and kinds from before zxid ${before}.`,
+      continuesNumbers && " Versions and sequence numbers continue where they left off.",
+      ephemerals > 0 && ` It skips ${counted(ephemerals, "ephemeral znode")}.`,
+      emptyContainers > 0 && ` It skips ${counted(emptyContainers, "empty container")}.`,
     ),
-    !continuesNumbers && h(Notice, { kind: "warning" }, "Versions and sequence numbers begin again at 0."),
+    !continuesNumbers && h(Notice, { kind: "warning" }, "Versions and sequence numbers restart at 0."),
     h(
       "ul",
       { class: "creations", "aria-label": "Znodes", tabIndex: 0 },
@@ -181,14 +189,14 @@ function UndeleteDialog({ path, plan, command, reload, onClose }) {
       operations.length > NAMED_MAX && h("li", null, `and ${counted(operations.length - NAMED_MAX, "other")}`),
     ),
     state.error && h(Problem, { error: state.error, isWrite: true }),
-    h(Command, { label: "Same in a shell, with --yes", command }),
-    h(Actions, { action: "Put back", isBusy: state.isBusy, onAct: commit, onClose }),
+    h(Command, { label: "Command line (add --yes to apply)", command }),
+    h(Actions, { action: "Restore", isBusy: state.isBusy, onAct: commit, onClose }),
   );
 }
 
 /** @param {Creation} creation */
 function factsOf({ data, mode, acl }) {
   const kind = mode.replace("CREATE_MODE_", "").toLowerCase();
-  const list = acl ? `a list of ${counted(acl.entries.length, "entry", "entries")}` : "open to everyone";
+  const list = acl ? `ACL with ${counted(acl.entries.length, "entry", "entries")}` : "open to everyone";
   return ` ${kind}, ${data === undefined ? "no data" : bytes(fromBase64(data).length)}, ${list}`;
 }

@@ -75,7 +75,7 @@ export function Znode({ route }) {
           text,
         ),
       ),
-      h("a", { href: address("audit", path) }, "Who did what"),
+      h("a", { href: address("audit", path) }, "Audit log"),
     ),
     isGone
       ? h(
@@ -127,7 +127,7 @@ function Head({ path, node }) {
         return [at > 0 && "/", h("a", { key: parent, href: address("tree", parent) }, visible(name))];
       }),
     ),
-    (node?.isStale || isOutage) && h("span", { class: "badge news" }, "no leader: may be old"),
+    (node?.isStale || isOutage) && h("span", { class: "badge news" }, "no leader: may be stale"),
     isEditing &&
       node &&
       h(
