@@ -18,14 +18,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.UnmatchedArgumentException;
+import picocli.CommandLine.ParseResult;
 
 /**
  * The client commands of {@code grove}. Other modules add theirs: {@code GroveCli.commandLine(new ServerCommand())}.
@@ -36,12 +36,13 @@ import picocli.CommandLine.UnmatchedArgumentException;
 @Command(
         name = "grove",
         mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND",
         description = "Grove, a replicated coordination service.",
         footer = {
             "",
-            "Exit codes: 0 done, 1 refused by the ensemble, also in part, 2 usage, 3 no connection, no leader or no",
-            "answer in time, 4 internal, 5 (status, doctor, audit, top) the ensemble works, but not all of it."
+            "'grove COMMAND --help' explains a command, and 'grove help connection' lists",
+            "the connection options.",
+            "Exit codes: 0 success; 1 rejected or incomplete; 2 usage error; 3 no connection,",
+            "no leader or timeout; 4 internal error; 5 the ensemble works but has a problem."
         })
 public final class GroveCli implements ClientSource {
     /** The operation was refused. */
@@ -150,12 +151,49 @@ public final class GroveCli implements ClientSource {
         line.setExpandAtFiles(false);
         line.registerConverter(Path.class, GroveCli::path);
         line.setExecutionExceptionHandler((failure, command, parsed) -> exitCode(failure, command));
-        line.setParameterExceptionHandler((failure, args) -> {
-            CommandLine command = failure.getCommandLine();
-            Output.say(command.getErr(), "grove: " + message(failure));
-            return USAGE;
-        });
+        line.setParameterExceptionHandler((failure, arguments) -> UsageErrors.report(failure, arguments));
+        line.setHelpFactory((command, colors) -> new HelpLayout(command, colors));
+        line.setExecutionStrategy(parsed -> execute(parsed));
+        addCommonOptions(line);
         return line;
+    }
+
+    /** Gives every command {@code --help}, and lets options precede the names of subcommands. */
+    private static void addCommonOptions(CommandLine line) {
+        CommandSpec command = line.getCommandSpec();
+        if (line.getParent() != null
+                && command.findOption("--help") == null
+                && !command.usageMessage().hidden()) {
+            if (command.findOption("--version") == null) {
+                command.mixinStandardHelpOptions(true);
+            } else {
+                command.addOption(OptionSpec.builder("-h", "--help")
+                        .usageHelp(true)
+                        .description("Show this help message and exit.")
+                        .build());
+            }
+        }
+        if (!line.getSubcommands().isEmpty() && command.findOption("--servers") == null) {
+            command.preprocessor(new LeadingOptions()).usageMessage().synopsisSubcommandLabel("COMMAND");
+        }
+        for (CommandLine below : line.getSubcommands().values()) {
+            addCommonOptions(below);
+        }
+    }
+
+    /** Runs a parsed command. Its {@code --version} must stand alone, or it could be mistaken for a condition. */
+    public static int execute(ParseResult parsed) {
+        List<CommandLine> commands = parsed.asCommandLineList();
+        CommandLine last = commands.get(commands.size() - 1);
+        if (last.isVersionHelpRequested() && last.getParent() != null) {
+            if (parsed.originalArgs().size() > commands.size()
+                    || parsed.commandSpec().version().length == 0) {
+                throw new ParameterException(
+                        last, "this command cannot check a version; 'grove --version' prints Grove's");
+            }
+            last.getCommandSpec().version(parsed.commandSpec().version());
+        }
+        return new CommandLine.RunLast().execute(parsed);
     }
 
     private static Path path(String text) {
@@ -166,43 +204,11 @@ public final class GroveCli implements ClientSource {
         }
     }
 
-    /** One line about the error in the arguments, and where to find help. */
-    private static String message(ParameterException failure) {
-        CommandLine command = failure.getCommandLine();
-        String name = command.getCommandSpec().qualifiedName();
-        String help = name.isEmpty() ? "help" : name + " --help";
-        if (failure instanceof UnmatchedArgumentException unmatched
-                && !command.getSubcommands().isEmpty()
-                && !unmatched.isUnknownOption()) {
-            String given = unmatched.getUnmatched().get(0);
-            // A typing error seldom changes the first letter.
-            String suggestions = unmatched.getSuggestions().stream()
-                    .filter(other -> !given.isEmpty() && other.charAt(0) == given.charAt(0))
-                    .limit(3)
-                    .collect(Collectors.joining("' or '"));
-            return "there is no command '" + given + "'"
-                    + (suggestions.isEmpty() ? "" : ", did you mean '" + suggestions + "'?")
-                    + " ('" + help + "' lists them)";
-        }
-        if (failure instanceof UnmatchedArgumentException unmatched && unmatched.isUnknownOption()) {
-            String given = unmatched.getUnmatched().get(0);
-            String beginning = given.substring(0, Math.min(3, given.length()));
-            String suggestion = unmatched.getSuggestions().stream()
-                    .filter(other -> other.startsWith(beginning))
-                    .findFirst()
-                    .map(other -> ", did you mean '" + other + "'?")
-                    .orElse("");
-            return "Unknown option: '" + given + "'" + suggestion + " ('" + help + "' tells more)";
-        }
-        String message = String.valueOf(failure.getMessage()).lines().collect(Collectors.joining(" "));
-        return message.replaceFirst("^Error: ", "") + " ('" + help + "' tells more)";
-    }
-
     private static int exitCode(Exception failure, CommandLine command) {
         if (failure instanceof ParameterException
                 || (failure instanceof PastException past && past.reason().equals(PastException.FUTURE))) {
-            Output.say(command.getErr(), "grove: " + failure.getMessage());
-            return USAGE;
+            String[] arguments = command.getParseResult().originalArgs().toArray(new String[0]);
+            return UsageErrors.report(new ParameterException(command, failure.getMessage()), arguments);
         }
         if (command.getCommand() instanceof ConnectedCommand client) {
             if (failure instanceof ConnectionRefused unreachable) {
@@ -224,7 +230,7 @@ public final class GroveCli implements ClientSource {
             return REFUSED;
         }
         if (failure instanceof AccessDeniedException closed) {
-            Output.say(command.getErr(), "grove: this user has no permission for " + closed.getFile());
+            Output.say(command.getErr(), "grove: permission denied: " + closed.getFile());
             return REFUSED;
         }
         Output.say(command.getErr(), "grove: internal error: " + failure);

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -45,6 +47,15 @@ class GroveCliTest {
         out = new StringWriter();
         err = new StringWriter();
         return execute(GroveCli.commandLine(), out, err, args);
+    }
+
+    private int runExactly(String... args) {
+        out = new StringWriter();
+        err = new StringWriter();
+        return GroveCli.commandLine()
+                .setOut(new PrintWriter(out))
+                .setErr(new PrintWriter(err))
+                .execute(args);
     }
 
     private int execute(CommandLine line, StringWriter to, StringWriter errorsTo, String... args) {
@@ -265,7 +276,7 @@ class GroveCliTest {
     @Test
     void wrongUsageIsOneLine() {
         assertThat(run("get")).isEqualTo(2);
-        assertThat(err()).startsWith("grove: Missing required parameter").hasLineCount(1);
+        assertThat(err()).startsWith("grove: missing 'PATH'").hasLineCount(1);
         assertThat(run("get", "/a", "--timeout", "soon")).isEqualTo(2);
         assertThat(err()).contains("'soon' is not a time such as 500ms, 10s or 1m");
         assertThat(run("create", "-c", "-e", "/a")).isEqualTo(2);
@@ -293,15 +304,77 @@ class GroveCliTest {
         assertThat(run("rm", "/")).isEqualTo(1);
         assertThat(err()).isEqualTo("grove: BAD_ARGUMENTS: the root '/' can't be deleted\n");
         assertThat(run("zing")).isEqualTo(2);
-        assertThat(err()).isEqualTo("grove: there is no command 'zing' ('grove --help' lists them)\n");
+        assertThat(err()).isEqualTo("grove: there is no command 'zing' (see 'grove --help')\n");
         assertThat(run("creat", "/x")).isEqualTo(2);
         assertThat(err()).startsWith("grove: there is no command 'creat', did you mean 'create");
         assertThat(run("get", "/a", "--fresh")).isEqualTo(2);
-        assertThat(err()).startsWith("grove: Unknown option: '--fresh'").hasLineCount(1);
+        assertThat(err()).startsWith("grove: unknown option '--fresh'").hasLineCount(1);
         assertThat(run("doctor", "--server", "127.0.0.1:4101")).isEqualTo(2);
         assertThat(err())
-                .isEqualTo("grove: Unknown option: '--server', did you mean '--servers'?"
-                        + " ('grove doctor --help' tells more)\n");
+                .isEqualTo("grove: unknown option '--server', did you mean '--servers'?"
+                        + " (see 'grove doctor --help')\n");
+    }
+
+    @Test
+    void aWriteWithoutDataErasesNothing() {
+        assertThat(run("set", "/app")).isEqualTo(2);
+        assertThat(err()).contains("missing DATA", "--file -");
+        assertThat(run("create", "/app", "--if-exists", "set_data")).isEqualTo(2);
+        assertThat(run("get", "/app")).isZero();
+        assertThat(out()).isEqualTo("v1\n");
+        assertThat(run("set", "/app", "")).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+                put /a b                      | there is no command 'put', did you mean 'set'?
+                help gte                      | there is no command 'gte'
+                -server a:1 ls /              | unknown option '-server', did you mean '--servers'?
+                --servers a:1                 | a command is missing
+                get /a --password=secret      | unknown option '--password', did you mean '--auth'?
+                get /a --timeout              | --timeout needs a value
+                get /a --timeout --stat       | --timeout needs a value
+                get /a --zone a --zone b      | --zone is given more than once
+                get /a -o text -o value       | "give [-o=FORMAT | --json] only once"
+                get /a -o xml                 | invalid --output: 'xml' is not one of TEXT, JSON, YAML, VALUE
+                add /a one                    | invalid NUMBER: 'one' is not a whole number, or is too large
+                set /a two words              | unexpected argument 'words'; put a value that contains spaces in quotes
+                create /a b --version 3       | this command cannot check a version; 'grove --version' prints Grove's
+                """)
+    void aCommonMistakeGetsOneSentence(String arguments, String sentence) {
+        assertThat(runExactly(arguments.split(" "))).isEqualTo(2);
+        assertThat(err()).startsWith("grove: " + sentence + " (see 'grove ").hasLineCount(1);
+    }
+
+    @Test
+    void usageErrorsFollowTheOutputFormat() {
+        assertThat(run("get", "--fresh", "/a", "--json")).isEqualTo(2);
+        assertThat(err()).startsWith("{\"error\":\"USAGE\",\"message\":\"unknown option");
+        assertThat(run("set", "/app", "-o", "yaml")).isEqualTo(2);
+        assertThat(err()).contains("error: \"USAGE\"");
+    }
+
+    @Test
+    void connectionOptionsMayPrecedeTheCommand() {
+        assertThat(runExactly("--servers", members.addresses(), "-o", "text", "get", "/app"))
+                .isZero();
+        assertThat(out()).isEqualTo("v1\n");
+        assertThat(runExactly("--timeout=5s", "sessions", "--json", "kill", "me"))
+                .isEqualTo(2);
+        assertThat(err()).contains("USAGE", "invalid SESSION");
+    }
+
+    @Test
+    void helpGroupsTheCommandsAndListsConnectionOptionsOnce() {
+        assertThat(runExactly("--help")).isZero();
+        assertThat(out()).contains("Access control:\n  acl ").doesNotContain("Other commands");
+        assertThat(runExactly("set", "--help")).isZero();
+        assertThat(out()).contains("--mzxid", "grove help connection").doesNotContain("--tls-ca");
+        assertThat(runExactly("help", "connection")).isZero();
+        assertThat(out()).contains("--tls-ca");
+        assertThat(GroveCli.commandLine().getSubcommands().values())
+                .extracting(command -> command.getCommandSpec().usageMessage().description()[0])
+                .allMatch(summary -> summary.endsWith("."));
     }
 
     @Test

@@ -125,7 +125,7 @@ class OutputTest {
         assertThat(out.toString()).isEmpty();
 
         assertThat(run("ls", "/", "--json", "-o", "yaml")).isEqualTo(2);
-        assertThat(err.toString()).startsWith("grove: --output=FORMAT, --json are mutually exclusive");
+        assertThat(err.toString()).contains("--output=FORMAT, --json are mutually exclusive");
         assertThat(run("ls", "/", "-o", "xml")).isEqualTo(2);
         assertThat(err.toString()).hasLineCount(1).contains("xml");
     }

@@ -11,10 +11,14 @@ import picocli.CommandLine.Unmatched;
 /** {@code grove server}: runs one member. All its flags are passed to the server. */
 @Command(
         name = "server",
-        description =
-                "Runs one member. Reads its settings from flags --key=value, from variables GROVE_KEY and from the"
-                        + " file that --config names; the documentation of the configuration lists them.",
-        footer = {"", "Exit codes: 0 stopped, 2 configuration, 4 it could not start or can't continue."})
+        description = {
+            "Runs one member.",
+            "Settings come from --KEY=VALUE, from GROVE_KEY variables and from the file named by --config.",
+            "Three are required: member (this member's ID), members (all members, each as"
+                    + " ID=HOST:CLIENT_PORT:PEER_PORT:RAFT_PORT) and data (the data directory).",
+            "docs/reference/configuration.md lists all settings."
+        },
+        footer = {"", "Exit codes: 0 stopped; 2 invalid configuration; 4 cannot start or continue."})
 final class ServerCommand implements Callable<Integer> {
     @Option(
             names = {"-h", "--help"},

@@ -19,8 +19,6 @@ import picocli.CommandLine.Parameters;
 /** {@code grove access}: closed paths, and the whole policy. */
 @Command(
         name = "access",
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND",
         description = {
             "Closes and opens subtrees, and prints the policy. Changes need ADMIN on /zookeeper.",
             "At and below a closed path, a request needs a grant of 'grove role', and also what the lists demand."

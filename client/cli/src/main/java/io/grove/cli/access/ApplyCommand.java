@@ -30,7 +30,6 @@ import picocli.CommandLine.Option;
 /** {@code grove apply}: brings a part of the tree, or the policy, into the state that a file describes. */
 @Command(
         name = "apply",
-        mixinStandardHelpOptions = true,
         description = {
             "Brings znodes into the state that a file describes, in YAML or JSON, and prints what it changes:"
                     + " + created, ~ set, - deleted. 'grove tree PATH --output yaml' prints such a file.",

@@ -21,8 +21,6 @@ import picocli.CommandLine.Parameters;
 /** {@code grove role}: roles with their grants, duties and members. */
 @Command(
         name = "role",
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND",
         description = {
             "Gives roles their grants, duties and members. Changes need ADMIN on /zookeeper.",
             "The owners of a tenant manage its roles: those named TENANT.* that give nothing outside of its root.",

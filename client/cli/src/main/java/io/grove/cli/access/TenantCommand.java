@@ -22,8 +22,6 @@ import picocli.CommandLine.Parameters;
 /** {@code grove tenant}: closed subtrees with owners and limits. */
 @Command(
         name = "tenant",
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND",
         description = "Manages tenants: closed subtrees with owners and limits. Changes need ADMIN on /zookeeper.",
         subcommands = {
             TenantChange.Add.class,

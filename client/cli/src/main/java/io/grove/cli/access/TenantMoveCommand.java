@@ -21,7 +21,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The subcommands of {@code grove tenant} that move a tenant to another ensemble. */
-@Command(mixinStandardHelpOptions = true)
 abstract class TenantMoveCommand extends ConnectedCommand {
     @Parameters(index = "0", paramLabel = "NAME", description = "The tenant.", converter = Texts.Name.class)
     String name = "";

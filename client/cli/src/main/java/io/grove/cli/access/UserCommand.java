@@ -21,8 +21,6 @@ import picocli.CommandLine.Parameters;
 /** {@code grove user}: users and their secrets. */
 @Command(
         name = "user",
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND",
         description = "Adds, lists and removes users, and rotates their secrets. Changes need ADMIN on /zookeeper.",
         subcommands = {
             UserCommand.Add.class,

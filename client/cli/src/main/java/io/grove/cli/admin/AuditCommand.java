@@ -26,7 +26,6 @@ import picocli.CommandLine.Parameters;
 /** {@code grove audit}: who did what. */
 @Command(
         name = "audit",
-        mixinStandardHelpOptions = true,
         description = {
             "Prints who changed, deleted, was refused, logged in or administered, from the records of all members.",
             "The newest record comes last. Exit code 5: records of a member are missing, because it does not answer.",

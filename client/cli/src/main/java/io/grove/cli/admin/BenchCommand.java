@@ -22,7 +22,6 @@ import picocli.CommandLine.Option;
 /** {@code grove bench}: puts load on an ensemble and measures. */
 @Command(
         name = "bench",
-        mixinStandardHelpOptions = true,
         description = {
             "Puts load on an ensemble and measures rate, latency and CPU time per operation.",
             "Clients work in a closed loop. Leaves its znodes below /grove-bench."

@@ -17,8 +17,8 @@ import picocli.CommandLine.Command;
         name = "doctor",
         mixinStandardHelpOptions = true,
         description = {
-            "Asks all members, as 'grove status' does, and prints what is wrong and the next command to type. The",
-            "conditions are those of the alerts for Prometheus; the names are sections of docs/operate/runbook.md.",
+            "Checks the ensemble, and prints each problem with the next command to run.",
+            "The conditions are those of the alerts for Prometheus; the names are sections of docs/operate/runbook.md.",
             "If members run different versions, a note on standard error names them; it changes no exit code.",
             "Exit codes: 0 nothing is wrong; 3 nothing can be written, or no member answers; 5 something else is wrong."
         })

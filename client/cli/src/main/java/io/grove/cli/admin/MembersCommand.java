@@ -25,8 +25,6 @@ import picocli.CommandLine.Parameters;
 /** {@code grove members}: lists and changes the members of the ensemble. */
 @Command(
         name = "members",
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND",
         description = "Lists and changes the members of the ensemble. Changes need ADMIN on /zookeeper, or the"
                 + " duty members.",
         subcommands = {
@@ -54,7 +52,6 @@ public final class MembersCommand {
     }
 
     /** A command that changes the membership. */
-    @Command(mixinStandardHelpOptions = true)
     abstract static class Change extends ConnectedCommand {
         private static final Duration BEYOND_CATCH_UP = Duration.ofSeconds(45);
 

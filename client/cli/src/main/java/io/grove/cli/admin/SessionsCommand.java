@@ -28,8 +28,6 @@ import picocli.CommandLine.Parameters;
 /** {@code grove sessions}: lists and closes the sessions of clients, for administrators. */
 @Command(
         name = "sessions",
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND",
         description = "Lists and kills the sessions of clients. Needs ADMIN on /zookeeper, or the duty"
                 + " observe to list and the duty sessions to kill. Owners of tenants list the sessions of these.",
         subcommands = {SessionsCommand.Ls.class, SessionsCommand.Ephemerals.class, SessionsCommand.Kill.class})
@@ -37,7 +35,6 @@ public final class SessionsCommand {
     private SessionsCommand() {}
 
     /** A command for administrators. */
-    @Command(mixinStandardHelpOptions = true)
     public abstract static class AdminCommand extends ConnectedCommand {
         protected abstract int run(GroveAdmin admin);
 

@@ -16,12 +16,13 @@ import picocli.CommandLine.Command;
 /** {@code grove status}: prints the state of each member. Needs neither a leader nor a session. */
 @Command(
         name = "status",
-        mixinStandardHelpOptions = true,
         description = {
-            "Asks all members for their state; one address is enough to find them. Members at the same zxid must have",
-            "the same digest. A member that can't be asked from here is 'connected' if it answers the leader.",
-            "Exit codes: 0 all of them answer, agree and know a leader; 3 none answers, or there is no majority or no",
-            "leader; 5 the ensemble works, but one of them does not answer, differs, or belongs to another ensemble."
+            "Prints the state of every member.",
+            "One address is enough to find all members. Members at the same zxid must have the same digest. A member"
+                    + " that only the leader can reach is shown as 'connected'.",
+            "Exit codes: 0 all members respond, agree and know a leader; 3 no member responds, or there is no majority"
+                    + " or no leader; 5 the ensemble works, but a member does not respond, has different data, or"
+                    + " belongs to another ensemble."
         })
 public final class StatusCommand extends SurveyCommand {
 

@@ -18,12 +18,11 @@ import picocli.CommandLine.Option;
 /** {@code grove top}: who causes the load. */
 @Command(
         name = "top",
-        mixinStandardHelpOptions = true,
         description = {
-            "Prints the clients, paths and operations with most requests, over the last one or two minutes at all",
-            "members. In a terminal it prints them again every two seconds, until Ctrl-C.",
-            "Exit code 5: the requests of a member are missing, because it does not answer.",
-            "Needs ADMIN on /zookeeper, or the duty observe. Owners of tenants get the load of these."
+            "Prints the busiest clients, paths and operations.",
+            "The rates cover the last one to two minutes on all members. In a terminal, the output is refreshed every"
+                    + " two seconds until Ctrl-C. Exit code 5 means that a member did not respond.",
+            "Requires ADMIN on /zookeeper or the observe duty. A tenant's owner sees only that tenant's load."
         })
 public final class TopCommand extends ConnectedCommand {
     private static final long PAUSE_MS = 2_000;

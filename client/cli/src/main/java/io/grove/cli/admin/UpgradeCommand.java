@@ -11,8 +11,6 @@ import picocli.CommandLine.Command;
 /** {@code grove upgrade}: completes a rolling upgrade, for administrators. */
 @Command(
         name = "upgrade",
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND",
         description = "Finishes a rolling upgrade. Needs ADMIN on /zookeeper, or the duty members.",
         subcommands = UpgradeCommand.Finish.class)
 public final class UpgradeCommand {

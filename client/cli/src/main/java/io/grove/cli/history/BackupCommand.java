@@ -98,7 +98,7 @@ public final class BackupCommand extends SessionsCommand.AdminCommand {
         }
         refuse(FollowOptions.DEPENDENT, "%s goes with --follow");
         if (!spec().commandLine().getParseResult().hasMatchedPositional(0)) {
-            throw wrongUsage("Missing required parameter: 'FILE'");
+            throw wrongUsage("missing 'FILE'");
         }
         BackupDestination target = new BackupDestination(file);
         target.obstacle().ifPresent(obstacle -> {

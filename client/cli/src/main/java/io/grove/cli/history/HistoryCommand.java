@@ -31,8 +31,6 @@ import picocli.CommandLine.Option;
 /** {@code grove history}: the past of the tree. */
 @Command(
         name = "history",
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND",
         description = {
             "Shows the past of znodes, and brings it back. Members keep it for a day by default.",
             "Needs ADMIN on /zookeeper, or the duty backup, and as much memory as a member.",
@@ -213,7 +211,6 @@ public final class HistoryCommand {
 
     @Command(
             name = "purge",
-            mixinStandardHelpOptions = true,
             description = {
                 "Removes all that was deleted or overwritten from the disks of all members, such as a leaked secret.",
                 "The whole history is lost, and leadership changes once. Needs ADMIN on /zookeeper, or"

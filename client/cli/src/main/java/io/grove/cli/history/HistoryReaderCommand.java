@@ -8,12 +8,10 @@ import io.grove.client.internal.request.PathRules;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** A command that reads the past of a subtree. */
-@Command(mixinStandardHelpOptions = true)
 abstract class HistoryReaderCommand extends ConnectedCommand {
     @Parameters(index = "0", paramLabel = "PATH", description = "The znode, with its descendants.")
     private String path = "";

@@ -16,7 +16,6 @@ import picocli.CommandLine.Command;
 /** {@code grove elect}: runs a program while this process leads. */
 @Command(
         name = "elect",
-        mixinStandardHelpOptions = true,
         customSynopsis = "grove elect [OPTIONS] PATH -- COMMAND [ARGUMENTS]",
         description = {
             "Stands for election at PATH and runs COMMAND while elected. When the leadership is lost, the program is"

@@ -20,7 +20,6 @@ import picocli.CommandLine.Option;
 /** {@code grove lock}: runs a program while this process holds a lock. */
 @Command(
         name = "lock",
-        mixinStandardHelpOptions = true,
         customSynopsis = "grove lock [OPTIONS] PATH -- COMMAND [ARGUMENTS]",
         description = {
             "Waits for the lock at PATH and runs COMMAND while holding it. Signals reach the program unchanged,"

@@ -90,6 +90,7 @@ public final class ClientCommands implements CommandTable {
             BenchCommand.class,
             CompletionCommand.class,
             CompleteCommand.class,
+            ConnectionHelp.class,
             CommandLine.HelpCommand.class);
 
     /** Commands with sessions, signals or files of their own, which do not fit into a shell. */

@@ -31,8 +31,6 @@ import picocli.CommandLine.Parameters;
 /** {@code grove context}: names for the connections to several ensembles. */
 @Command(
         name = "context",
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND",
         description = {
             "Names connections, for users of several ensembles: servers, certificates and the file of a password.",
             "--context NAME or GROVE_CONTEXT selects one for a command, 'grove context use' for all commands of this"
@@ -49,7 +47,6 @@ final class ContextCommand {
     private ContextCommand() {}
 
     /** A step that reports what is wrong in one line. */
-    @Command(mixinStandardHelpOptions = true)
     abstract static class Step extends BaseCommand {
         @Mixin
         private final OutputOptions output = new OutputOptions();

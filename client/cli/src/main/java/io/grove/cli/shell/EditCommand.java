@@ -31,7 +31,6 @@ import picocli.CommandLine.Parameters;
 /** {@code grove edit}: changes the data of a znode with an editor. */
 @Command(
         name = "edit",
-        mixinStandardHelpOptions = true,
         description = {
             "Opens the data of a znode in $VISUAL or $EDITOR, by default vi, and sets it when the editor has ended.",
             "Refused when another client has set it meanwhile; the edited text is then kept in a file.",

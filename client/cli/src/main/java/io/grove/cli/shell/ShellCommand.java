@@ -30,7 +30,6 @@ import picocli.CommandLine.TypeConversionException;
 /** {@code grove shell}: runs the client commands interactively, in one session. */
 @Command(
         name = "shell",
-        mixinStandardHelpOptions = true,
         description = {
             "Runs the client commands interactively, with completion of commands and paths.",
             "All of them share one session: an ephemeral lives until the shell ends.",
@@ -99,7 +98,7 @@ public final class ShellCommand extends ConnectedCommand {
                         part.commandSpec().commandLine(), option + " is given to 'grove shell', for all its commands");
             }
         }
-        return new CommandLine.RunLast().execute(parsed);
+        return GroveCli.execute(parsed);
     }
 
     /** The prompt names the context, so that no command reaches another ensemble by mistake. */

@@ -4,7 +4,6 @@ import io.grove.cli.JsonLine;
 import io.grove.client.GroveClient;
 import io.grove.client.OperationResult;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code grove add}: adds to the number in a znode. */
@@ -19,12 +18,6 @@ public final class AddCommand extends ClientCommand {
             paramLabel = "NUMBER",
             description = "The number to add, which may be negative. Default: 1.")
     private long delta = 1;
-
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            description = "Shows this help message and exits.")
-    private boolean unusedHelp;
 
     @Override
     int run(GroveClient client) throws Exception {

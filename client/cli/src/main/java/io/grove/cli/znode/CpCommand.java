@@ -32,7 +32,6 @@ import picocli.CommandLine.Parameters;
 /** {@code grove cp}: copies znodes, also from and to files. */
 @Command(
         name = "cp",
-        mixinStandardHelpOptions = true,
         description = {
             "Copies a znode to another path, which must not exist, with its access control list, version and"
                     + " sequence numbers."

@@ -24,10 +24,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code grove create}: creates a znode. */
-@Command(
-        name = "create",
-        mixinStandardHelpOptions = true,
-        description = "Creates a znode; with -s a number is appended. With -e it lives until Ctrl-C.")
+@Command(name = "create", description = "Creates a znode; with -s a number is appended. With -e it lives until Ctrl-C.")
 public final class CreateCommand extends ClientCommand {
     @Mixin
     private final WriteArguments write = new WriteArguments();
@@ -70,7 +67,7 @@ public final class CreateCommand extends ClientCommand {
     @Override
     int run(GroveClient client) throws Exception {
         CreateOptions options = options();
-        byte[] bytes = write.bytes();
+        byte[] bytes = ifExists == IfExists.SET_DATA ? write.replacement(output()) : write.bytes(output());
         CompletableFuture<SessionEvent> ended = new CompletableFuture<>();
         client.addSessionListener(event -> {
             if (event == SessionEvent.EXPIRED || event == SessionEvent.CLOSED) {

@@ -1,6 +1,10 @@
 package io.grove.cli.znode;
 
 import io.grove.cli.ClientSource;
+import io.grove.cli.Output;
+import io.grove.cli.program.Terminals;
+import java.io.FileDescriptor;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -14,13 +18,49 @@ public final class InputBytes {
     /** Larger inputs are refused: no ensemble accepts them. */
     private static final int BYTES_MAX = 64 << 20;
 
+    private static final Path INPUT = Path.of("/dev/stdin");
+
     private InputBytes() {}
+
+    /**
+     * Rejects input that is waiting for a command that will not read it. Input that the parent process may share, as in
+     * a {@code while read} loop or under ssh, may be meant for another command, so it causes at most a warning.
+     */
+    static void requireNoInput(CommandSpec command, Output output) {
+        String message = "this command does not read standard input; use '--file -' to store it";
+        try {
+            if (!hasInput(command) || new FileInputStream(FileDescriptor.in).available() == 0 || Terminals.isInput()) {
+                return;
+            }
+            long parent =
+                    ProcessHandle.current().parent().map(ProcessHandle::pid).orElse(0L);
+            Path parentInput = Path.of("/proc/" + parent + "/fd/0");
+            if (Files.exists(parentInput) && !Files.isSameFile(INPUT, parentInput)) {
+                throw new ParameterException(command.commandLine(), message);
+            }
+            if (!Files.isRegularFile(INPUT)) {
+                output.remark("grove: warning: " + message + ", or '</dev/null' to silence this warning");
+            }
+        } catch (IOException e) {
+            // Input that cannot be examined cannot be read either, so nothing is lost.
+        }
+    }
+
+    /** If standard input is closed, its descriptor goes to the first file that the JVM opens. */
+    private static boolean hasInput(CommandSpec command) {
+        try {
+            return !((ClientSource) command.root().userObject()).isSessionShared()
+                    && !Files.isSameFile(INPUT, Path.of(System.getProperty("java.home"), "lib", "modules"));
+        } catch (IOException e) {
+            return true;
+        }
+    }
 
     /** Reads a file, or the standard input if its name is {@code -}. What is wrong with it is a usage error. */
     public static byte[] read(Path file, CommandSpec command) {
         boolean isInput = file.toString().equals("-");
-        if (isInput && ((ClientSource) command.root().userObject()).isSessionShared()) {
-            throw new ParameterException(command.commandLine(), "the shell itself reads the standard input");
+        if (isInput && !hasInput(command)) {
+            throw new ParameterException(command.commandLine(), "standard input is closed, or in use by 'grove shell'");
         }
         try (InputStream in = isInput ? System.in : Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(BYTES_MAX + 1);

@@ -12,7 +12,6 @@ import picocli.CommandLine.Parameters;
 /** {@code grove mv}: moves a subtree in one commit. */
 @Command(
         name = "mv",
-        mixinStandardHelpOptions = true,
         description = {
             "Moves a znode and all its descendants to another path, which must not exist, in one step: others see it at"
                     + " one of the two paths. Refused when another client changes it meanwhile.",

@@ -23,8 +23,6 @@ import picocli.CommandLine.Parameters;
 /** {@code grove quota}: the limits of parts of the tree. */
 @Command(
         name = "quota",
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND",
         description =
                 "Limits how many znodes and bytes of data a part of the tree may have. The quotas of all ancestors"
                         + " apply, too.",
@@ -113,7 +111,6 @@ public final class QuotaCommand {
     /** Sets a quota. */
     @Command(
             name = "set",
-            mixinStandardHelpOptions = true,
             description = "Sets the quota of a path, which need not exist. Writes beyond a hard limit are refused.")
     static final class Set extends ClientCommand {
         @Parameters(index = "0", paramLabel = "PATH", description = "The path.")
@@ -148,7 +145,7 @@ public final class QuotaCommand {
     }
 
     /** Removes a quota. */
-    @Command(name = "rm", mixinStandardHelpOptions = true, description = "Removes the quota of a path.")
+    @Command(name = "rm", description = "Removes the quota of a path.")
     static final class Rm extends ClientCommand {
         @Parameters(index = "0", paramLabel = "PATH", description = "The path.")
         private String path = "";

@@ -2,10 +2,8 @@ package io.grove.cli.znode;
 
 import io.grove.cli.ConnectedCommand;
 import io.grove.client.GroveReader;
-import picocli.CommandLine.Command;
 
 /** A command that only reads, and so needs no session: any member can answer it. */
-@Command(mixinStandardHelpOptions = true)
 public abstract class ReaderCommand extends ConnectedCommand {
 
     /** Runs the command; returns the exit code. */

@@ -37,12 +37,6 @@ public final class RmCommand extends ClientCommand {
             description = "With -r: a tree that is too large to go at once goes piece by piece, the top last.")
     private boolean isInParts;
 
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            description = "Shows this help message and exits.")
-    private boolean unusedHelp;
-
     @Override
     int run(GroveClient client) throws Exception {
         OptionalLong expectedVersion = Output.optional(version);

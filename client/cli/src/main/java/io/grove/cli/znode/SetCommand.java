@@ -22,16 +22,10 @@ public final class SetCommand extends ClientCommand {
     @Option(names = "--mzxid", paramLabel = "ZXID", description = "Only if its mzxid is this one.")
     private @Nullable Long mzxid;
 
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            description = "Shows this help message and exits.")
-    private boolean unusedHelp;
-
     @Override
     int run(GroveClient client) throws Exception {
         SetOptions options = new SetOptions(Output.optional(version), Output.optional(mzxid));
-        OperationResult.Updated updated = client.blocking().set(write.path(), write.bytes(), options);
+        OperationResult.Updated updated = client.blocking().set(write.path(), write.replacement(output()), options);
         print(write.path(), updated, output());
         return 0;
     }

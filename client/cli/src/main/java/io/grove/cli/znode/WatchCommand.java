@@ -29,7 +29,6 @@ import picocli.CommandLine.Parameters;
 /** {@code grove watch}: prints the events of a znode as they happen. */
 @Command(
         name = "watch",
-        mixinStandardHelpOptions = true,
         description = {
             "Prints the events of a znode as they happen, until Ctrl-C. The znode need not exist.",
             "When its session expires, it resumes after the last event in a new one.",

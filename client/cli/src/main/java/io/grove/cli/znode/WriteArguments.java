@@ -1,5 +1,6 @@
 package io.grove.cli.znode;
 
+import io.grove.cli.Output;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -17,23 +18,39 @@ final class WriteArguments {
     @Parameters(index = "0", paramLabel = "PATH", description = "The znode.")
     private String path = "";
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "DATA", description = "Its data, as text.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "DATA", description = "The data, as text.")
     private @Nullable String text;
 
     @Option(
             names = "--file",
             paramLabel = "FILE",
-            description = "Uses the content of this file as data; - reads the standard input.")
+            description = "Reads the data from this file; - means standard input.")
     private @Nullable Path file;
 
     String path() {
         return path;
     }
 
+    /** The data that replaces a znode's data. An unset shell variable or a pipe must not erase it silently. */
+    byte[] replacement(Output output) {
+        byte[] bytes = bytes(output);
+        if (bytes == null) {
+            throw new ParameterException(
+                    spec.commandLine(), "missing DATA; use '--file -' to store standard input, or '' to store no data");
+        }
+        if (bytes.length == 0 && String.valueOf(file).equals("-")) {
+            output.warning("standard input is empty, so " + path + " will be empty");
+        }
+        return bytes;
+    }
+
     /** The data, null if none is given. */
-    byte @Nullable [] bytes() {
+    byte @Nullable [] bytes(Output output) {
+        if (file == null && (text == null || text.equals("-"))) {
+            InputBytes.requireNoInput(spec, output);
+        }
         if (text != null && file != null) {
-            throw new ParameterException(spec.commandLine(), "DATA and --file exclude each other");
+            throw new ParameterException(spec.commandLine(), "DATA and --file are mutually exclusive");
         }
         if (file == null) {
             return text == null ? null : text.getBytes(StandardCharsets.UTF_8);

@@ -82,7 +82,7 @@ class ShellTest {
         assertThat(out.toString()).startsWith("grove: --timeout is given to 'grove shell'");
         assertThat(shell(OutputFormat.TEXT, "get / --json")).isZero();
         assertThat(shell(OutputFormat.TEXT, "dance")).isEqualTo(2);
-        assertThat(out.toString()).startsWith("grove: there is no command 'dance' ('help' lists them)");
+        assertThat(out.toString()).startsWith("grove: there is no command 'dance' (see 'help')");
     }
 
     /** As editors, PowerShell, {@code printf} and pipes deliver them. */

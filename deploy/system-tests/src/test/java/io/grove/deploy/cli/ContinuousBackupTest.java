@@ -438,7 +438,7 @@ class ContinuousBackupTest {
     @Test
     void wrongUsageIsNamed() {
         Map<String, String> cases = Map.of(
-                "", "Missing required parameter",
+                "", "missing 'FILE'",
                 "x --follow=y", "takes no FILE",
                 "--follow=y --at=1", "--at does not go with --follow",
                 "--follow=y --keep=0", "--keep is at least 1",

@@ -26,7 +26,6 @@ import picocli.CommandLine.Option;
 /** {@code grove demo}: shows with real processes that Grove keeps its promises when a leader is killed. */
 @Command(
         name = "demo",
-        mixinStandardHelpOptions = true,
         description = {
             "Starts three members and several clients as separate processes, kills the leader while writes run"
                     + " and the holder of a lock, and checks that every promise holds.",

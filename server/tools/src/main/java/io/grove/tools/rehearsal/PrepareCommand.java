@@ -28,7 +28,6 @@ import picocli.CommandLine.Command;
  */
 @Command(
         name = "prepare",
-        mixinStandardHelpOptions = true,
         description = {
             "Makes members start and warm up faster. Run it once after unpacking the distribution or replacing Java.",
             "Runs three members in one process for twenty seconds, and stores the classes that their Java VM loads."

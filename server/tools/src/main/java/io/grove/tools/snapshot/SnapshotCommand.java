@@ -5,8 +5,6 @@ import picocli.CommandLine.Command;
 /** {@code grove snapshot}: checks and prints backups and snapshots, without an ensemble. */
 @Command(
         name = "snapshot",
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND",
         description = {
             "Checks and prints a backup, or a snapshot of a member, without an ensemble.",
             "Verifies checksums, invariants and digest of the whole file, and needs as much memory as a member."

@@ -33,7 +33,6 @@ import picocli.CommandLine.Option;
 /** {@code grove up}: runs three members as processes on this machine, until Ctrl-C. */
 @Command(
         name = "up",
-        mixinStandardHelpOptions = true,
         description = "Runs three members as processes on this machine, on loopback, until Ctrl-C (or SIGTERM).",
         footer = {
             "",

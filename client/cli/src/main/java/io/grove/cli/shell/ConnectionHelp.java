@@ -1,0 +1,18 @@
+package io.grove.cli.shell;
+
+import io.grove.cli.ConnectedCommand;
+import picocli.CommandLine.Command;
+
+/** {@code grove help connection}: a help topic, which picocli knows only as a command. */
+@Command(
+        name = "connection",
+        hidden = true,
+        mixinStandardHelpOptions = true,
+        customSynopsis = "grove [OPTION...] COMMAND [OPTION...]",
+        description = "Every command that connects to an ensemble accepts these options, before or after its name.")
+final class ConnectionHelp extends ConnectedCommand {
+    @Override
+    public Integer call() {
+        throw wrongUsage("'connection' is a help topic, not a command");
+    }
+}
