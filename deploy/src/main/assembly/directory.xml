@@ -41,6 +41,19 @@
         <include>CHANGELOG.md</include>
         <include>CONTRIBUTING.md</include>
         <include>SECURITY.md</include>
+        <!-- What the manual links to, at the same relative paths as in the source. -->
+        <include>api/src/main/proto/**</include>
+        <include>client/*/README.md</include>
+        <include>client/examples/*/*.java</include>
+        <include>client/examples/*/*.md</include>
+        <include>client/examples/*/*.py</include>
+        <include>client/examples/*/*.sh</include>
+        <include>client/go/examples/service/main.go</include>
+        <include>client/python/examples/*.py</include>
+        <include>client/typescript/example/*.ts</include>
+        <include>deploy/*/README.md</include>
+        <include>deploy/helm/grove/values.yaml</include>
+        <include>deploy/kubernetes/**</include>
       </includes>
     </fileSet>
     <fileSet>

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A Markdown page as its readers follow it: headings, anchors, links. */
-final class Markdown {
+public final class Markdown {
 
     private static final Pattern FENCED = Pattern.compile("(?ms)^ *(```|~~~).*?^ *\\1 *$");
     private static final Pattern INLINE_CODE = Pattern.compile("`[^`\\n]*`");
@@ -28,7 +28,8 @@ final class Markdown {
     private final Path file;
     private final String unfenced;
 
-    Markdown(Path file) {
+    /** Reads a page. */
+    public Markdown(Path file) {
         this.file = file;
         this.unfenced = FENCED.matcher(TidyTest.read(file)).replaceAll("");
     }
@@ -48,7 +49,8 @@ final class Markdown {
                 .toList();
     }
 
-    List<String> deadLinks() {
+    /** The links that lead to no file or heading. */
+    public List<String> deadLinks() {
         return links().stream().filter(link -> isDead(file, link)).toList();
     }
 

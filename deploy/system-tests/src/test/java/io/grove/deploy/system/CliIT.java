@@ -3,6 +3,7 @@ package io.grove.deploy.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.grove.architecture.Markdown;
 import io.grove.ensemble.EnsembleLayout;
 import io.grove.ensemble.LocalEnsemble;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -124,12 +126,19 @@ class CliIT {
     }
 
     @Test
-    void theDistributionCarriesItsDocumentation() {
+    void theDistributionCarriesItsDocumentation() throws IOException {
         Path home = Distribution.home();
 
         assertThat(home.resolve("README.md")).isRegularFile();
         assertThat(home.resolve("docs/reference/guarantees.md")).isRegularFile();
         assertThat(home.resolve("proto").resolve("grove")).isDirectory();
+        try (Stream<Path> files = Files.walk(home)) {
+            assertThat(files.filter(file -> file.toString().endsWith(".md"))
+                            .flatMap(page -> new Markdown(page)
+                                    .deadLinks().stream().map(link -> home.relativize(page) + ": " + link)))
+                    .as("ship the target of the link in src/main/assembly/directory.xml")
+                    .isEmpty();
+        }
     }
 
     @Test
