@@ -100,6 +100,15 @@ public interface GroveAdmin extends AutoCloseable {
     }
 
     /**
+     * Replaces the ACL of a znode, whatever its present ACL and the grants allow. It needs an administrator, and an
+     * ensemble on which a client without credentials is none. The path is absolute, also for a client with a root.
+     * Errors: those of {@link GroveClient#setAcl}; OUTCOME_UNKNOWN; UNIMPLEMENTED from members of earlier versions.
+     */
+    default CompletableFuture<OperationResult.Updated> resetAcl(String path, Acl acl, AclOptions options) {
+        throw new UnsupportedOperationException("resetAcl");
+    }
+
+    /**
      * Returns whether a client may read, set, create or delete the znode at a path, or set its list. Errors:
      * BAD_ARGUMENTS, NO_AUTH.
      *

@@ -15,6 +15,9 @@ public record Caller(List<Identity> identities) {
     /** The ensemble itself, which may do everything. */
     public static final Caller ENSEMBLE = new Caller(List.of(new Identity(Identity.SUPER, "ensemble")));
 
+    /** A member adds this identity to an administrator for one write, which then overrides the ACL of its znode. */
+    public static final Identity ACL_RESET = new Identity(Identity.SUPER, "ACL reset");
+
     /** The anonymous caller. */
     public static final Caller ANONYMOUS = new Caller(List.of());
 

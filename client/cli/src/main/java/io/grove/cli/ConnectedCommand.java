@@ -2,11 +2,14 @@ package io.grove.cli;
 
 import io.grove.cli.past.Histories;
 import io.grove.client.GroveException;
+import io.grove.client.GroveException.Facts;
 import io.grove.client.GroveException.Reason;
 import io.grove.client.MemberStatus;
 import io.grove.client.internal.EnsembleSurvey;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
 
@@ -86,6 +89,24 @@ public abstract class ConnectedCommand extends BaseCommand {
             return program.folders().histories();
         }
         throw wrongUsage("this program does not contain the server, and can't replay the past");
+    }
+
+    /** The absolute path, which calls of {@code GroveAdmin} need, of a path that is relative to the client's root. */
+    public final String whole(String relative) {
+        try {
+            return connection().root().whole(relative);
+        } catch (IllegalArgumentException e) {
+            throw new GroveException(Reason.BAD_ARGUMENTS, String.valueOf(e.getMessage()), Facts.ofPath(relative));
+        }
+    }
+
+    /** Waits for a result, and throws the failure of the operation itself. */
+    public static <T> T await(CompletableFuture<T> future) {
+        try {
+            return future.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof GroveException failure ? failure.rethrown() : e;
+        }
     }
 
     /** Creates a value from the arguments. If it rejects them as illegal, that is a usage error. */

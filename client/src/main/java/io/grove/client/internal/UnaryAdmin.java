@@ -30,6 +30,8 @@ import io.grove.api.v1.RemoveMemberRequest;
 import io.grove.api.v1.RemoveMemberResponse;
 import io.grove.api.v1.ReplaceMemberRequest;
 import io.grove.api.v1.ReplaceMemberResponse;
+import io.grove.api.v1.ResetAclRequest;
+import io.grove.api.v1.ResetAclResponse;
 import io.grove.api.v1.SessionServiceGrpc;
 import io.grove.api.v1.TransferLeadershipRequest;
 import io.grove.api.v1.TransferLeadershipResponse;
@@ -38,6 +40,8 @@ import io.grove.api.v1.WhoAmIResponse;
 import io.grove.client.AccessDecision;
 import io.grove.client.AccessEdit;
 import io.grove.client.AccessPolicy;
+import io.grove.client.Acl;
+import io.grove.client.AclOptions;
 import io.grove.client.AuditOptions;
 import io.grove.client.AuditPage;
 import io.grove.client.BackupSummary;
@@ -49,6 +53,7 @@ import io.grove.client.Identity;
 import io.grove.client.MemberDescription;
 import io.grove.client.MemberLoad;
 import io.grove.client.NewMember;
+import io.grove.client.OperationResult;
 import io.grove.client.Page;
 import io.grove.client.Permission;
 import io.grove.client.ReadOptions;
@@ -62,6 +67,7 @@ import io.grove.client.internal.request.CallTrace;
 import io.grove.client.internal.request.MemberRequests;
 import io.grove.client.internal.request.ReadAnswers;
 import io.grove.client.internal.request.ReadRequests;
+import io.grove.client.internal.request.RequestMapping;
 import io.grove.client.internal.request.ResponseMapping;
 import io.grpc.stub.StreamObserver;
 import java.util.HashMap;
@@ -266,6 +272,16 @@ final class UnaryAdmin implements GroveAdmin {
                 request.getSerializedSize(),
                 new UnrepeatedCall<>(accessCall((stub, out) -> stub.changeAccess(request, out))),
                 ChangeAccessResponse::getVersion);
+    }
+
+    @Override
+    public CompletableFuture<OperationResult.Updated> resetAcl(String path, Acl acl, AclOptions options) {
+        ResetAclRequest request = RequestMapping.resetAcl(path, acl, options);
+        return caller.<ResetAclResponse, OperationResult.Updated>ask(
+                CallTrace.begin(caller.tracing(), "reset_acl", path),
+                request.getSerializedSize(),
+                new UnrepeatedCall<>(accessCall((stub, out) -> stub.resetAcl(request, out))),
+                ResponseMapping::aclReset);
     }
 
     @Override

@@ -98,6 +98,7 @@ public record AuditRecord(
             return caller.identities().stream()
                     .filter(identity ->
                             identity.isProven() && !identity.scheme().equals(Identity.GROUP))
+                    .filter(identity -> !identity.equals(Caller.ACL_RESET))
                     .map(Client::withoutHash)
                     .toList();
         }

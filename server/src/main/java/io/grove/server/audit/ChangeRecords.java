@@ -14,6 +14,7 @@ import io.grove.machine.MachineState;
 import io.grove.server.audit.AuditRecord.Client;
 import io.grove.server.request.Operation;
 import io.grove.session.Session;
+import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
@@ -64,7 +65,7 @@ public record ChangeRecords(String member) {
             // What the ensemble tried in vain concerns no one: a client has come back just in time.
             return client.isService() ? List.of() : List.of(refused(applied, client, failure));
         }
-        String operation = operation(command);
+        String operation = operation(applied.envelope());
         return switch (command.kind()) {
             case CREATE, DELETE, SET_DATA, MULTI, PUBLISH_CONFIG -> ofChanges(applied, client);
             case DELETE_TREE ->
@@ -170,7 +171,11 @@ public record ChangeRecords(String member) {
         return operation.label();
     }
 
-    private static String operation(Command command) {
+    private static String operation(CommandEnvelope envelope) {
+        Command command = envelope.command();
+        if (command instanceof Command.SetAcl && envelope.caller().identities().contains(Caller.ACL_RESET)) {
+            return Operation.RESET_ACL.label();
+        }
         if (command instanceof Command.CloseSession close) {
             return switch (close.reason()) {
                 case CLIENT -> Operation.CLOSE_SESSION.label();
@@ -250,7 +255,7 @@ public record ChangeRecords(String member) {
         String why = failure.code() == ErrorCode.INVALID_ACL
                 ? ""
                 : applied.explanation().text();
-        return refused(applied, client, operation(command), path, failure.code(), why);
+        return refused(applied, client, operation(applied.envelope()), path, failure.code(), why);
     }
 
     private AuditRecord refused(

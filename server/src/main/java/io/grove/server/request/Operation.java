@@ -97,6 +97,8 @@ public enum Operation {
     GET_ACCESS(Kind.INQUIRY),
     /** Changes the access policy. */
     CHANGE_ACCESS(Kind.ADMIN_COMMAND),
+    /** Replaces an ACL as an administrator. */
+    RESET_ACL(Kind.OTHER),
     /** Asks whether an operation would be allowed. */
     CHECK_ACCESS(Kind.INQUIRY),
     /** Lists the tenants with their use. */

@@ -60,7 +60,7 @@ record Question(String method, String json, Outcome outcome) {
                         "{PATH,'ifExists':'IF_EXISTS_KEEP'}",
                         "{PATH,'ifExists':'IF_EXISTS_SET_DATA'}",
                         "{PATH,'createParents':'CREATE_PARENTS_CONTAINER'}");
-            case "SetAcl" ->
+            case "SetAcl", "ResetAcl" ->
                 List.of("{PATH,'acl':{'entries':[{'identity':{'scheme':'world','id':'anyone'},"
                         + "'permissions':['PERMISSION_READ']}]}}");
             case "Add" -> List.of("{PATH,'delta':'1'}");

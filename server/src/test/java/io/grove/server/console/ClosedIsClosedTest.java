@@ -214,7 +214,7 @@ class ClosedIsClosedTest {
                     "Add",
                     "Set",
                     "SetQuota" -> hidesWhatExists(call, "{'path':'PATH'}", "NO_AUTH");
-            case "SetAcl" ->
+            case "SetAcl", "ResetAcl" ->
                 hidesWhatExists(
                         call,
                         "{'path':'PATH','acl':{'entries':[{'identity':{'scheme':'world','id':'anyone'},"

@@ -6,9 +6,6 @@ import io.grove.cli.policy.Texts;
 import io.grove.client.AccessDecision;
 import io.grove.client.Duty;
 import io.grove.client.GroveAdmin;
-import io.grove.client.GroveException;
-import io.grove.client.GroveException.Facts;
-import io.grove.client.GroveException.Reason;
 import io.grove.client.Identity;
 import io.grove.client.Permission;
 import io.grove.client.internal.request.RootMapping;
@@ -60,14 +57,6 @@ public final class CanICommand extends PolicyCommand {
                         word,
                         word + ": " + reason);
         return decision.isAllowed() ? 0 : NO;
-    }
-
-    private String whole(String relative) {
-        try {
-            return connection().root().whole(relative);
-        } catch (IllegalArgumentException e) {
-            throw new GroveException(Reason.BAD_ARGUMENTS, String.valueOf(e.getMessage()), Facts.ofPath(relative));
-        }
     }
 
     private CompletableFuture<AccessDecision> ask(GroveAdmin admin) {

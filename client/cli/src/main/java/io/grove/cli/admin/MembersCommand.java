@@ -122,7 +122,7 @@ public final class MembersCommand {
 
         @Override
         List<MemberDescription> change(GroveAdmin admin, ChangeOptions options) {
-            return AdminCommand.await(admin.addMember(NewMember.parse(member), promote, options));
+            return await(admin.addMember(NewMember.parse(member), promote, options));
         }
     }
 
@@ -134,7 +134,7 @@ public final class MembersCommand {
 
         @Override
         List<MemberDescription> change(GroveAdmin admin, ChangeOptions options) {
-            return AdminCommand.await(admin.promoteMember(id, options));
+            return await(admin.promoteMember(id, options));
         }
     }
 
@@ -149,7 +149,7 @@ public final class MembersCommand {
 
         @Override
         List<MemberDescription> change(GroveAdmin admin, ChangeOptions options) {
-            return AdminCommand.await(admin.removeMember(id, options));
+            return await(admin.removeMember(id, options));
         }
     }
 
@@ -167,7 +167,7 @@ public final class MembersCommand {
 
         @Override
         List<MemberDescription> change(GroveAdmin admin, ChangeOptions options) {
-            return AdminCommand.await(admin.replaceMember(id, NewMember.parse(member), options));
+            return await(admin.replaceMember(id, NewMember.parse(member), options));
         }
     }
 

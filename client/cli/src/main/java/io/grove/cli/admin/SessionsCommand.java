@@ -19,8 +19,6 @@ import io.grove.client.SessionsOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -45,14 +43,6 @@ public final class SessionsCommand {
                 return run(admin);
             } catch (IllegalArgumentException e) {
                 throw wrongUsage(String.valueOf(e.getMessage()));
-            }
-        }
-
-        public static <T> T await(CompletableFuture<T> future) {
-            try {
-                return future.join();
-            } catch (CompletionException e) {
-                throw e.getCause() instanceof GroveException failure ? failure.rethrown() : e;
             }
         }
     }

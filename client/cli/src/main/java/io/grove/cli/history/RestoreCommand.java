@@ -1,6 +1,6 @@
 package io.grove.cli.history;
 
-import static io.grove.cli.admin.SessionsCommand.AdminCommand.await;
+import static io.grove.cli.ConnectedCommand.await;
 
 import io.grove.Grove;
 import io.grove.cli.past.Past;

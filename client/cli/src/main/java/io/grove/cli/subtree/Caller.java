@@ -10,10 +10,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** The identities by which the ensemble knows this client. */
-record Caller(List<Identity> identities) {
+public record Caller(List<Identity> identities) {
 
     /** Whether a list is certain to allow all of this. Entries for networks do not count. */
-    boolean may(Set<Permission> permissions, Acl list) {
+    public boolean may(Set<Permission> permissions, Acl list) {
         return identities.stream().anyMatch(identity -> identity.scheme().equals("super"))
                 || permissions.stream()
                         .allMatch(permission -> list.entries().stream()
@@ -43,7 +43,7 @@ record Caller(List<Identity> identities) {
     }
 
     /** The list as the ensemble stores it, with the proven identities instead of {@link Identity#CALLER}. */
-    Acl stored(Acl list) {
+    public Acl stored(Acl list) {
         return new Acl(list.entries().stream()
                 .flatMap(entry -> entry.identity().equals(Identity.CALLER)
                         ? identities.stream()

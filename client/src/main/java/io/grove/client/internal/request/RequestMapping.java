@@ -17,6 +17,7 @@ import io.grove.api.v1.DeleteRequest;
 import io.grove.api.v1.DeleteTreeRequest;
 import io.grove.api.v1.RemoveWatchRequest;
 import io.grove.api.v1.Request;
+import io.grove.api.v1.ResetAclRequest;
 import io.grove.api.v1.SetAclRequest;
 import io.grove.api.v1.SetQuotaRequest;
 import io.grove.api.v1.SetRequest;
@@ -106,6 +107,14 @@ public final class RequestMapping {
         SetAclRequest.Builder request = SetAclRequest.newBuilder().setPath(path).setAcl(acl(acl));
         options.expectedAversion().ifPresent(request::setExpectedAversion);
         return Request.newBuilder().setSetAcl(request).build();
+    }
+
+    public static ResetAclRequest resetAcl(String path, Acl acl, AclOptions options) {
+        PathRules.check(path);
+        ResetAclRequest.Builder request =
+                ResetAclRequest.newBuilder().setPath(path).setAcl(acl(acl));
+        options.expectedAversion().ifPresent(request::setExpectedAversion);
+        return request.build();
     }
 
     public static Request setQuota(String path, Quota quota) {

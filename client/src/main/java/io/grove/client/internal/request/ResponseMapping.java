@@ -7,6 +7,7 @@ import io.grove.api.v1.GetStatusResponse;
 import io.grove.api.v1.Health;
 import io.grove.api.v1.ListSessionsResponse;
 import io.grove.api.v1.Member;
+import io.grove.api.v1.ResetAclResponse;
 import io.grove.api.v1.Response;
 import io.grove.client.Committed;
 import io.grove.client.MemberAddress;
@@ -80,6 +81,11 @@ public final class ResponseMapping {
     public static OperationResult.Updated aclSet(Response response) {
         expect(response, Response.ResultCase.SET_ACL);
         return new OperationResult.Updated(ReadAnswers.stat(response.getSetAcl().getStat()), response.getWriteZxid());
+    }
+
+    public static OperationResult.Updated aclReset(ResetAclResponse response) {
+        return new OperationResult.Updated(
+                ReadAnswers.stat(response.getStat()), response.getHeader().getWriteZxid());
     }
 
     public static Committed committed(Response response) {

@@ -10,10 +10,13 @@ import io.grove.api.v1.GetAccessRequest;
 import io.grove.api.v1.GetAccessResponse;
 import io.grove.api.v1.ListTenantsRequest;
 import io.grove.api.v1.ListTenantsResponse;
+import io.grove.api.v1.ResetAclRequest;
+import io.grove.api.v1.ResetAclResponse;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.grpc.mapping.AccessMapping;
 import io.grove.server.endpoint.grpc.mapping.Headers;
 import io.grove.server.endpoint.grpc.mapping.TenantMapping;
+import io.grove.server.pipeline.AclResets;
 import io.grove.server.pipeline.Credentials;
 import io.grove.server.pipeline.MemberCore;
 import io.grove.server.pipeline.RequestPipeline;
@@ -62,6 +65,17 @@ final class AccessGrpcService extends AccessServiceGrpc.AccessServiceImplBase {
                 answer -> ChangeAccessResponse.newBuilder()
                         .setHeader(headers.of(answer))
                         .setVersion(answer.writeZxid())
+                        .build());
+    }
+
+    @Override
+    public void resetAcl(ResetAclRequest request, StreamObserver<ResetAclResponse> observer) {
+        calls.run(
+                Operation.RESET_ACL,
+                observer,
+                timeoutMs -> new AclResets(core).submit(AccessMapping.write(request), Callers.current(), timeoutMs),
+                answer -> AccessMapping.aclReset((Reply.Written) answer.reply())
+                        .setHeader(headers.of(answer))
                         .build());
     }
 

@@ -1,6 +1,6 @@
 package io.grove.tools.tenant;
 
-import static io.grove.cli.admin.SessionsCommand.AdminCommand.await;
+import static io.grove.cli.ConnectedCommand.await;
 
 import io.grove.Grove;
 import io.grove.access.MoveState;

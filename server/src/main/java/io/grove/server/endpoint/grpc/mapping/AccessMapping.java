@@ -15,8 +15,12 @@ import io.grove.api.v1.GetAccessRequest;
 import io.grove.api.v1.GetAccessResponse;
 import io.grove.api.v1.Grant;
 import io.grove.api.v1.ListTenantsRequest;
+import io.grove.api.v1.ResetAclRequest;
+import io.grove.api.v1.ResetAclResponse;
+import io.grove.api.v1.SetAclRequest;
 import io.grove.api.v1.User;
 import io.grove.command.Command;
+import io.grove.command.Result;
 import io.grove.server.request.Query;
 import io.grove.server.request.ReadOptions;
 import io.grove.server.request.Reply;
@@ -60,6 +64,21 @@ public final class AccessMapping {
             case ACTION_NOT_SET -> throw RefusedException.badArguments("the permission or duty is missing");
         };
         return new Request.Read(query, options(request.getRead()));
+    }
+
+    /** The write that resets an ACL. */
+    public static Request.Write write(ResetAclRequest request) {
+        SetAclRequest.Builder setAcl =
+                SetAclRequest.newBuilder().setPath(request.getPath()).setAcl(request.getAcl());
+        if (request.hasExpectedAversion()) {
+            setAcl.setExpectedAversion(request.getExpectedAversion());
+        }
+        return WriteMapping.setAcl(setAcl.build());
+    }
+
+    /** The answer to that write. */
+    public static ResetAclResponse.Builder aclReset(Reply.Written written) {
+        return ResetAclResponse.newBuilder().setStat(StatMapping.toProto(((Result.AclSet) written.result()).stat()));
     }
 
     private static ReadOptions options(io.grove.api.v1.ReadOptions read) {

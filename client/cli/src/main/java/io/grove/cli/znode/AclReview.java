@@ -1,0 +1,67 @@
+package io.grove.cli.znode;
+
+import static io.grove.cli.ConnectedCommand.await;
+
+import io.grove.cli.subtree.Caller;
+import io.grove.client.AccessPolicy;
+import io.grove.client.Acl;
+import io.grove.client.AclEntry;
+import io.grove.client.Duty;
+import io.grove.client.GroveAdmin;
+import io.grove.client.GroveException;
+import io.grove.client.Identity;
+import io.grove.client.Permission;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** What a caller should know about an ACL that it sets. */
+record AclReview(Caller caller, Acl acl) {
+    /** The ACL with the caller's identities in place of {@code auth}. */
+    Acl stored() {
+        return caller.stored(acl);
+    }
+
+    /** The likely mistakes in the ACL. It connects as an administrator's client only if the ACL names other users. */
+    List<String> warnings(Supplier<GroveAdmin> connect) {
+        List<String> warnings = new ArrayList<>();
+        List<Identity> users = acl.entries().stream()
+                .map(AclEntry::identity)
+                .filter(identity ->
+                        identity.scheme().equals("user") && !caller.identities().contains(identity))
+                .distinct()
+                .toList();
+        if (!users.isEmpty()) {
+            try (GroveAdmin admin = connect.get()) {
+                warnings.addAll(unknown(users, admin));
+            } catch (GroveException e) {
+                String names = users.stream().map(Identity::toString).collect(Collectors.joining(", "));
+                warnings.add("cannot check whether these users exist: " + names + " (" + e.getMessage() + ")");
+            }
+        }
+        boolean isForNetworks = acl.entries().stream()
+                .anyMatch(entry -> entry.identity().scheme().equals("ip")
+                        && entry.permissions().contains(Permission.ADMIN));
+        if (!isForNetworks && !caller.may(Set.of(Permission.ADMIN), acl)) {
+            warnings.add("this ACL does not give you ADMIN; to correct a mistake, an administrator can run"
+                    + " 'grove acl set --force'");
+        }
+        return warnings;
+    }
+
+    /** The owner of a tenant sees only the members of the tenant's roles, and not the list of users. */
+    private static List<String> unknown(List<Identity> users, GroveAdmin admin) {
+        AccessPolicy policy = await(admin.policy());
+        String why = await(admin.checkDuty(Duty.OBSERVE, List.of())).isAllowed()
+                ? " does not exist"
+                : " is not a member of any role of your tenants, and may not exist";
+        return users.stream()
+                .filter(user -> !policy.users().containsKey(user.id()))
+                .filter(user -> policy.roles().values().stream()
+                        .noneMatch(role -> role.members().contains(user)))
+                .map(user -> user + why)
+                .toList();
+    }
+}

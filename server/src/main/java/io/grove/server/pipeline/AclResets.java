@@ -1,0 +1,55 @@
+package io.grove.server.pipeline;
+
+import io.grove.access.Denial;
+import io.grove.machine.MachineState;
+import io.grove.server.request.Answer;
+import io.grove.server.request.Reply;
+import io.grove.server.request.Request;
+import io.grove.tree.Caller;
+import io.grove.tree.Identity;
+import io.grove.tree.Permission;
+import io.grove.tree.SystemPaths;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets an administrator replace any ACL. The member that receives the request catches up with the leader, checks the
+ * caller, and proposes an ordinary write with the identity {@link Caller#ACL_RESET}. Members of every version apply
+ * that write alike, so it needs no feature level.
+ */
+public record AclResets(MemberCore core) {
+    /** Submits the write that sets an ACL. Completes like {@link RequestPipeline#submitUnary}. */
+    public CompletableFuture<Answer> submit(Request.Write setAcl, Caller caller, long timeoutMs) {
+        // As a superuser, the caller would pass the check that keeps administrators from locking themselves out.
+        Caller writer = setAcl.target().equals(SystemPaths.ZOOKEEPER.value()) ? caller : caller.with(Caller.ACL_RESET);
+        return core.pipeline()
+                .submitUnary(new Request.Sync(), caller, timeoutMs)
+                .thenCompose(synced -> {
+                    if (synced.isRefused()) {
+                        return CompletableFuture.completedFuture(synced);
+                    }
+                    MachineState state = core.state();
+                    Reply.Refusal rejection = rejection(state, caller);
+                    return rejection == null
+                            ? core.pipeline().submitUnary(setAcl, writer, timeoutMs)
+                            : CompletableFuture.completedFuture(Answer.at(state.zxid(), rejection));
+                });
+    }
+
+    private static Reply.@Nullable Refusal rejection(MachineState state, Caller caller) {
+        if (!state.accessOf(caller).isAdministrator(state.tree())) {
+            return noAuth("only an administrator can reset an ACL, and the caller lacks ADMIN on /zookeeper");
+        }
+        Caller withoutCredentials = new Caller(caller.identities().stream()
+                .filter(identity -> identity.scheme().equals(Identity.IP))
+                .toList());
+        return state.accessOf(withoutCredentials).isAdministrator(state.tree())
+                ? noAuth("an ACL can be reset only where administration is restricted, and a client without"
+                        + " credentials has ADMIN on /zookeeper")
+                : null;
+    }
+
+    private static Reply.Refusal noAuth(String why) {
+        return Reply.Refusal.of(new Denial(why, Permission.ADMIN, true, SystemPaths.ZOOKEEPER), SystemPaths.ZOOKEEPER);
+    }
+}
