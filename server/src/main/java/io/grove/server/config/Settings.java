@@ -208,6 +208,14 @@ public final class Settings {
                             + " Must be the same on all members.")
             .secret());
 
+    public static final Setting<String> BOOTSTRAP_CLOSED_PATH = ROWS.add(matching(
+            "bootstrap.closed.path",
+            "",
+            "|/|/zookeeper",
+            "`/`, `/zookeeper`, or nothing",
+            "A path that a new ensemble closes before it serves any client, so that only the superuser is an"
+                    + " administrator. Existing and restored ensembles ignore it. Must be the same on all members."));
+
     public static final Setting<Boolean> AUTHENTICATION_REQUIRED = ROWS.add(yesOrNo(
             "authentication.required",
             "false",

@@ -33,6 +33,7 @@ public final class StateGate {
 
     private final Supplier<MachineState> current;
     private final StateLimit limit;
+    private final BootstrapPolicy bootstrap;
 
     // Guarded by this object.
     private final List<Entry> inFlight = new ArrayList<>();
@@ -51,9 +52,10 @@ public final class StateGate {
         }
     }
 
-    public StateGate(Supplier<MachineState> current, StateLimit limit) {
+    StateGate(Supplier<MachineState> current, StateLimit limit, BootstrapPolicy bootstrap) {
         this.current = current;
         this.limit = limit;
+        this.bootstrap = bootstrap;
     }
 
     /** The tenant of a session in the current state; empty if it has none. */
@@ -75,7 +77,7 @@ public final class StateGate {
         // The entries first: one that is released in between is then in the state.
         List<Entry> earlier = inFlight();
         MachineState state = current.get();
-        Batch batch = ImpliedPaths.limited(requested, state.tree(), limit.bytesMax());
+        Batch batch = ImpliedPaths.limited(bootstrap.prependedTo(requested, state), state.tree(), limit.bytesMax());
         Entry entry = new Entry(batch);
         long bytesMax = state.footprint().bytes() + entry.growthMax;
         for (Entry other : earlier) {

@@ -45,9 +45,10 @@ public final class WritePath {
         int inFlightMax = config.get(Settings.WRITES_IN_FLIGHT_MAX);
         lanes = new Lanes(state, ports.scheduler(), ports.ticker());
         writeLimits = new WriteLimits(inFlightMax, new StateLimit(config.get(Settings.STATE_BYTES_MAX)));
+        BootstrapPolicy bootstrap = new BootstrapPolicy(config.get(Settings.BOOTSTRAP_CLOSED_PATH));
         batcher = new ProposalBatcher(
                 clock,
-                new StateGate(state::current, writeLimits.stateLimit()),
+                new StateGate(state::current, writeLimits.stateLimit(), bootstrap),
                 ports.batcher(),
                 ports.scheduler(),
                 new ProposalBatcher.Limits(

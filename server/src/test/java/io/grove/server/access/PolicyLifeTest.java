@@ -320,6 +320,39 @@ class PolicyLifeTest {
                 "{'path':'/b','acl':{'entries':[{'identity':" + identity + ",'permissions':['PERMISSION_READ']}]}}"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"/", "/zookeeper"})
+    void aNewEnsembleClosesItsBootstrapPathBeforeTheFirstRequest(String path) throws Exception {
+        try (TestEnsemble member = TestEnsemble.start(folder, 1, Visitor.SUPER, "--bootstrap.closed.path=" + path)) {
+            Visitor stranger = new Visitor(member, "");
+            Visitor root = new Visitor(member, "root:secret");
+
+            assertThat(stranger.call("ChangeAccess", "{'edits':[{'addUser':'eve'}]}"))
+                    .startsWith("NO_AUTH");
+            assertThat(stranger.call("Create", "{'path':'/app'}").startsWith("NO_AUTH"))
+                    .isEqualTo(path.equals("/"));
+            assertThat(root.ok("GetAccess", "{}")).contains("'version':'2'");
+
+            root.change(mode(path, "OPEN"));
+            member.stopMember("m1");
+            member.startMember("m1");
+            member.awaitReady();
+            stranger.change("{'addUser':'eve'}");
+        }
+    }
+
+    @Test
+    void anExistingEnsembleIgnoresTheBootstrapPath() throws Exception {
+        try (TestEnsemble member = TestEnsemble.start(folder, 1)) {
+            member.awaitConfig();
+            member.stopMember("m1");
+            member.startMember("m1", "--bootstrap.closed.path=/");
+            member.awaitReady();
+
+            new Visitor(member, "").change("{'addUser':'ann'}");
+        }
+    }
+
     @Test
     void aMemberThatMayBeBehindDoesNotJudgeAChangeOfMembers() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.start(folder, 3, Visitor.SUPER, "--request.timeout=2s")) {

@@ -97,7 +97,7 @@ class SessionLaneTest {
         };
         ProposalBatcher batcher = new ProposalBatcher(
                 new LogClock(time),
-                new StateGate(() -> MachineState.EMPTY, new StateLimit(Long.MAX_VALUE)),
+                new StateGate(() -> MachineState.EMPTY, new StateLimit(Long.MAX_VALUE), new BootstrapPolicy("")),
                 time,
                 null,
                 new ProposalBatcher.Limits(1, 1, Integer.MAX_VALUE));

@@ -40,7 +40,7 @@ class StateGateTest {
 
     private MachineState state = MachineState.EMPTY;
     private final StateLimit limit = new StateLimit(LIMIT);
-    private final StateGate gate = new StateGate(() -> state, limit);
+    private final StateGate gate = new StateGate(() -> state, limit, new BootstrapPolicy(""));
     private final ArrayDeque<Proposed> log = new ArrayDeque<>();
     private long lastNumber;
 

@@ -1,0 +1,30 @@
+package io.grove.server.write;
+
+import io.grove.access.AccessEdit;
+import io.grove.access.PathMode;
+import io.grove.command.Batch;
+import io.grove.command.Command;
+import io.grove.command.CommandEnvelope;
+import io.grove.command.FeatureLevel;
+import io.grove.machine.MachineState;
+import io.grove.tree.ZnodePath;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/** Closes a path with the first commands of a new ensemble, before any client can act. An empty path closes none. */
+record BootstrapPolicy(String closedPath) {
+    /** Any entry may be lost, so each one begins with these commands until the state has applied its first command. */
+    Batch prependedTo(Batch batch, MachineState state) {
+        if (state.zxid() > 0 || closedPath.isEmpty()) {
+            return batch;
+        }
+        AccessEdit close = new AccessEdit.SetMode(new ZnodePath(closedPath), PathMode.CLOSED);
+        Stream<Command> first = Stream.of(
+                new Command.RaiseFeatureLevel(FeatureLevel.ACCESS),
+                new Command.ChangeAccess(
+                        List.of(close), OptionalLong.of(state.access().version())));
+        Stream<CommandEnvelope> all = Stream.concat(first.map(CommandEnvelope::ofEnsemble), batch.envelopes().stream());
+        return new Batch(batch.timeMs(), all.toList());
+    }
+}
