@@ -1,89 +1,90 @@
-# For the condition of a chart that has this one as a dependency: false leaves Grove out.
+# For the condition in a parent chart's dependency: false leaves Grove out.
 enabled: true
-# What a parent chart sets for all its dependencies. imageRegistry and storageClass win over image.registry and
-# storage.class, defaultStorageClass counts where no class is set, and imagePullSecrets add to image.pullSecrets.
+# Values that a parent chart sets for all its dependencies. imageRegistry and storageClass override image.registry and
+# storage.class, defaultStorageClass applies if no class is set, and imagePullSecrets are added to image.pullSecrets.
 global: {}
 
-# The ensemble's NAME begins the name of everything, and never changes: members are called NAME-0, NAME-1 and so on. It
-# is the name of the release; as a dependency it is RELEASE-grove, or RELEASE-ALIAS. This makes it RELEASE-THIS.
+# All object names begin with the ensemble's NAME, which never changes: the members are NAME-0, NAME-1 and so on. NAME is
+# the release name, or RELEASE-grove or RELEASE-ALIAS in a dependency. This value makes it RELEASE-VALUE.
 nameOverride: ""
-# The whole NAME. "{{ .Release.Name }}" in it stands for the name of the release.
+# The complete NAME. It may contain "{{ .Release.Name }}".
 fullnameOverride: ""
-# Further labels of all objects and pods.
+# Additional labels for all objects and pods.
 commonLabels: {}
-# Further annotations of all objects and pods.
+# Additional annotations for all objects and pods.
 commonAnnotations: {}
 
-# Members of the ensemble: 1, 3 or 5. README.md says how to change it while the ensemble runs.
+# Number of voting members: 1, 3 or 5. README.md explains how to change it in a running ensemble.
 replicas: 3
-# Whether members read replicas from the API of Kubernetes, and leave and join by themselves. false: you do it by hand.
+# Whether members read replicas from the Kubernetes API, and join and leave automatically. If false, you add and remove
+# them manually.
 changeMembers: true
 
 listeners:
-  # Whether there is a second StatefulSet, NAME-listeners, with a service of that name. Its members have no vote.
+  # Whether to create a second StatefulSet and a service, both named NAME-listeners, for non-voting members.
   enabled: false
-  # Their number. It has to be 0 before they are disabled.
+  # Number of listeners. Set it to 0 before you disable them.
   replicas: 2
-  # Labels of the nodes that may run listeners. Empty: as for the voters.
+  # Node selector for listeners. Empty: the same as for voters.
   nodeSelector: {}
-# The label that gives each member its zone, usually topology.kubernetes.io/zone: its value in the nodeSelector, or else
-# on the pod. Empty: no zones.
+# The label that holds a member's zone, usually topology.kubernetes.io/zone. The zone is read from the node selector, or
+# else from the pod's labels. Empty: no zones.
 zoneLabel: ""
 
 image:
-  # The registry, such as registry.example.com:5000. It replaces one at the beginning of the repository.
+  # The registry, such as registry.example.com:5000. It replaces a registry at the start of the repository.
   registry: ""
-  # Where you pushed the image.
+  # The repository to which you pushed the image.
   repository: grove
-  # Its tag. Empty: the version that this chart is for.
+  # The image tag. Empty: the chart's appVersion.
   tag: ""
-  # Its digest, sha256:..., which wins over the tag.
+  # The image digest, sha256:..., which overrides the tag.
   digest: ""
-  # When a node pulls it: IfNotPresent, Always or Never.
+  # The image pull policy: IfNotPresent, Always or Never.
   pullPolicy: IfNotPresent
   # Names of secrets of type kubernetes.io/dockerconfigjson.
   pullSecrets: []
 
-# Name of the ensemble in its data folders, which never changes. Empty: NAME.
+# The cluster name that is stored in the data directories. It never changes. Empty: NAME.
 cluster: ""
 # The DNS domain of the Kubernetes cluster, for the host names that the certificate and the console accept.
 clusterDomain: cluster.local
-# Further settings of the members, such as session.timeout.max: 2m; docs/reference/configuration.md has all of them.
-# null takes one back.
+# Additional member settings, such as session.timeout.max: 2m; docs/reference/configuration.md lists them. null removes
+# a setting.
 settings: {}
 
-# Heap of a member, such as 512m or 1.5Gi: at most three quarters of its memory. Empty: about half of its memory.
+# A member's heap, such as 512m or 1.5Gi: at most three quarters of its memory. Empty: about half of its memory.
 heap: ""
-# Memory of a member, as request and as limit.
+# A member's memory request and limit.
 memory: 1Gi
-# Processor time that is reserved for a member.
+# A member's CPU request.
 cpu: 250m
-# Further flags for the Java VM.
+# Additional JVM flags.
 javaOptions: ""
 
 storage:
-  # Size of each member's volume. Kubernetes does not let it change here later.
+  # Size of each member's volume. Kubernetes does not allow this value to change later.
   size: 10Gi
-  # Storage class of these volumes. Empty: the default of the cluster. "-": volumes without a class.
+  # Storage class of the volumes. Empty: the cluster's default class. "-": volumes without a class.
   class: ""
 
-# Whether two members may share a node when there are too few: preferred (they may) or required (the pod waits). Members
-# spread over zones as far as possible.
+# Pod anti-affinity: with preferred, members may share a node if there are too few; with required, the pod waits.
+# Members are spread across zones where possible.
 spread: preferred
-# Affinity of the members. A podAntiAffinity in it replaces that of spread. Jobs get its nodeAffinity.
+# Affinity of the members. A podAntiAffinity here overrides spread. Jobs use only the nodeAffinity.
 affinity: {}
-# Labels of the nodes that may run members.
+# Node selector for members and jobs.
 nodeSelector: {}
-# Taints that members tolerate.
+# Tolerations for members and jobs.
 tolerations: []
-# Priority class of the members.
+# Priority class for members and jobs.
 priorityClassName: ""
-# Further labels of the members' pods.
+# Additional labels for the members' pods.
 podLabels: {}
-# Further annotations of the members' pods.
+# Additional annotations for the members' pods.
 podAnnotations: {}
 
-# Security context of all pods. "" removes a key: on OpenShift, set runAsUser, runAsGroup and fsGroup to that.
+# Security context of all pods. "" removes a key: on OpenShift, set runAsUser, runAsGroup and fsGroup to "".
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 10001
@@ -98,114 +99,145 @@ containerSecurityContext:
   capabilities:
     drop: [ALL]
 
-# Further volumes of the members' pods, as Kubernetes writes them.
+serviceAccount:
+  # Whether to create the members' service account. If false, it must already exist.
+  create: true
+  # Name of the service account. Empty: NAME.
+  name: ""
+  # Annotations for the created account, for example for workload identity. Jobs and the continuous backup also use the
+  # account as soon as any value in this section is set.
+  annotations: {}
+rbac:
+  # Whether to create the members' Role and RoleBinding. If false, grant the same rights elsewhere.
+  create: true
+
+# Additional volumes for the members' pods, in Kubernetes syntax.
 extraVolumes: []
-# Where the members mount them, for example for the settings backup.folder and audit.folder.
+# Additional volume mounts for the members, for example for the settings backup.folder and audit.folder.
 extraVolumeMounts: []
-# Further environment variables of the members, each with name and value or valueFrom.
+# Additional environment variables for the members, each with name and value or valueFrom.
 extraEnv: []
-# Containers that run before each member.
+# Init containers for the members' pods.
 initContainers: []
-# Containers that run beside each member.
+# Sidecar containers for the members' pods.
 extraContainers: []
 
 service:
-  # Type of the service for clients: ClusterIP, NodePort or LoadBalancer.
+  # Type of the client service: ClusterIP, NodePort or LoadBalancer.
   type: ClusterIP
-  # Its annotations, for example for a load balancer.
+  # Annotations for the client service, for example for a load balancer.
   annotations: {}
 
 zookeeper:
-  # Port for clients of ZooKeeper, usually 2181, always in plain text. 0: none.
+  # Port for ZooKeeper clients, usually 2181, always without TLS. 0: disabled.
   port: 0
-  # The same with TLS, usually 2281. It needs tls.clients. 0: none.
+  # Port for ZooKeeper clients with TLS, usually 2281. It needs tls.clients. 0: disabled.
   securePort: 0
-  # Name of one more service with these ports, for applications that know ZooKeeper by it. It may hold "{{ .Release.Name }}".
+  # Name of an additional service for these ports, for applications that expect ZooKeeper's service name. It may contain
+  # "{{ .Release.Name }}".
   serviceName: ""
 
 console:
-  # Port of the web console, usually 4106, which gets the service NAME-console. 0: none.
+  # Port of the web console, usually 4106. The chart creates the service NAME-console for it. 0: disabled.
   port: 0
 
 networkPolicy:
-  # Whether only members reach the ports between members. Needs a network plug-in that enforces policies.
+  # Whether to create a NetworkPolicy that admits only members to the peer and Raft ports. It needs a network plug-in
+  # that enforces policies.
   enabled: true
-  # Who reaches the ports for clients and the console, as a list of peers of a NetworkPolicy. Empty: all.
+  # NetworkPolicy peers that may reach the client ports and the console. Empty: everyone.
   clients: []
+  # NetworkPolicy peers that may reach the admin port, 9290, such as Prometheus. Empty: everyone.
+  admin: []
+  egress:
+    # Whether to limit outgoing connections to DNS, the members and the Kubernetes API. A namespace that denies egress
+    # by default needs these rules.
+    enabled: false
+    # NetworkPolicy peers for the Kubernetes API, such as an ipBlock. Empty: any address on ports 443 and 6443.
+    apiServer: []
+    # Additional egress rules for members and jobs, for example for a token issuer, tracing or an object store.
+    extra: []
 
 tls:
-  # Whether clients and members use TLS. Without an issuer and a secret, the chart makes a certificate for ten years.
+  # Whether clients and members use TLS. Without an issuer or a secret, the chart creates a certificate for ten years.
   enabled: true
-  # Raise it to have the chart make a new certificate, with a new authority. README.md has the steps.
+  # Increase it to replace the chart's certificate and CA. README.md has the steps.
   generation: 1
-  # Name of an issuer of cert-manager that signs the certificate. Its secrets need to have a ca.crt.
+  # Name of a cert-manager issuer that signs the certificate. Its secrets must contain ca.crt.
   issuer: ""
-  # Its kind: Issuer or ClusterIssuer.
+  # Kind of the issuer: Issuer or ClusterIssuer.
   issuerKind: Issuer
-  # Instead of an issuer: name of a secret with tls.crt, tls.key and ca.crt. README.md says which names it needs.
+  # Instead of an issuer: name of a secret with tls.crt, tls.key and ca.crt. README.md lists the required host names.
   secret: ""
-  # Further host names for the certificate of the chart or the issuer, such as that of a load balancer.
+  # Additional host names for the chart's or the issuer's certificate, such as the name of a load balancer.
   hosts: []
-  # Whether the client port speaks TLS, and then nothing else.
+  # Whether the client port requires TLS.
   clients: true
-  # Whether clients show certificates: none, optional or required.
+  # Whether clients present certificates: none, optional or required.
   clientCertificates: none
-  # TLS between members: plain, accept or required. A running ensemble goes from plain to required through accept.
+  # mTLS between members: plain, accept or required. A running ensemble goes from plain to required through accept.
   members: required
 
 superuser:
-  # Name of a secret with GROVE_SUPER_DIGEST for the members and GROVE_AUTH for commands. README.md makes one.
+  # Name of a secret with GROVE_SUPER_DIGEST for the members and GROVE_AUTH for commands and jobs. A new ensemble with
+  # authentication needs it. README.md shows how to create it.
   secret: ""
 
 authentication:
-  # Whether members refuse clients that have not authenticated. It needs superuser.secret, for the chart's own jobs.
+  # Whether members reject clients that have not authenticated. It needs superuser.secret for the chart's jobs.
   required: false
 
 tokens:
-  # Whether members accept the tokens of this cluster's service accounts, as the issuer k8s.
+  # Whether members accept this cluster's service account tokens, under the issuer name k8s.
   kubernetes: false
-  # Other issuers by their names, each with issuer and audience, and optionally keys, trustFile, subjectClaim and
+  # Other token issuers by name, each with issuer and audience, and optionally keys, trustFile, subjectClaim and
   # groupsClaim. docs/operate/tokens.md explains them.
   issuers: {}
 
+# The access policy: closed, reported, users, roles and tenants, as below the key access in a file for `grove apply`. A
+# job applies it with --prune at installation and at each upgrade. It needs superuser.secret, and closed must contain /
+# or /zookeeper. Empty: the ensemble keeps its policy.
+policy: {}
+
 backup:
-  # When to take a backup, as in cron: "0 3 * * *". Empty: never.
+  # Cron schedule for backups, such as "0 3 * * *". Empty: no scheduled backups.
   schedule: ""
-  # Full backups that are kept, by schedule or continuous. Older ones are deleted after a new one is complete.
+  # Number of full backups to keep, scheduled or continuous. Older backups are deleted after a new one is complete.
   kept: 7
-  # An existing claim for the backups. Empty: the chart makes one, which stays when the release is uninstalled.
+  # An existing claim for the backups. Empty: the chart creates a claim, which remains after an uninstall.
   claim: ""
-  # Size of the claim that the chart makes.
+  # Size of the claim that the chart creates.
   size: 10Gi
-  # Its access mode. Only ReadWriteMany lets members on several nodes restore from it.
+  # Access mode of the backup claims. Only ReadWriteMany lets members on several nodes use restore.from.
   accessMode: ReadWriteOnce
   continuous:
-    # Whether a pod writes a continuous backup into a claim of its own. It has the memory of a member.
+    # Whether to run a pod that writes a continuous backup to a separate claim. It gets as much memory as a member.
     enabled: false
-    # Size of that claim, which stays when the release is uninstalled.
+    # Size of the continuous backup's claim, which remains after an uninstall.
     size: 10Gi
     rclone:
-      # Where a container with rclone copies the files to, such as store:bucket/grove. Empty: nowhere.
+      # The destination to which an rclone container copies the files, such as store:bucket/grove. Empty: no copy.
       remote: ""
-      # A secret with rclone's environment variables, such as RCLONE_CONFIG_STORE_TYPE.
+      # Name of a secret with rclone's environment variables, such as RCLONE_CONFIG_STORE_TYPE.
       secret: ""
-      # The image of that container.
+      # The image of the rclone container.
       image: rclone/rclone:1.73.3
 
 restore:
-  # CLAIM/FILE: a new ensemble begins with this backup. All members mount the claim. Empty it once the ensemble runs.
+  # CLAIM/FILE: the backup from which a new ensemble starts. All members mount the claim. Clear the value once the
+  # ensemble is running.
   from: ""
 
 monitoring:
-  # Whether to make a ServiceMonitor for the Prometheus operator.
+  # Whether to create a ServiceMonitor for the Prometheus operator.
   serviceMonitor: false
-  # Whether to make a PrometheusRule with the alerts. Once is enough for all ensembles that one Prometheus watches.
+  # Whether to create a PrometheusRule with the alerts. One is enough for all ensembles that a Prometheus monitors.
   alerts: false
-  # Whether to make a ConfigMap with the dashboard, which Grafana's sidecar finds by its label grafana_dashboard.
+  # Whether to create a ConfigMap with the dashboard, which Grafana's sidecar finds by the label grafana_dashboard.
   dashboard: false
-  # Labels by which your Prometheus finds the first two, such as release: prometheus.
+  # Labels by which Prometheus selects the ServiceMonitor and the PrometheusRule, such as release: prometheus.
   labels: {}
 
-# Whether the chart looks into the cluster and refuses what would fail there, such as a storage class that does not
-# exist. The user of helm needs the right to read secrets, pods, claims and storage classes.
+# Whether the chart inspects the cluster and rejects values that would fail there, such as a missing storage class. The
+# Helm user needs read access to secrets, pods, claims, service accounts and storage classes.
 checkCluster: true

@@ -1,4 +1,4 @@
-# What the chart refuses without a cluster: the name of the release, what is set, and a part of the sentence.
+# What the chart rejects without a cluster: the release name, the values, and a part of the message.
 - set: replicas=4
   says: "at '/replicas': value must be one of 1, 3, 5"
 - set: storage.sice=1Gi
@@ -12,9 +12,9 @@
 - set: memory=lots
   says: 'memory is "lots": write it as 1Gi or 1536Mi'
 - set: tls.clientCertificates=required
-  says: tls.clientCertificates needs an authority that signs them
+  says: tls.clientCertificates needs a CA that can sign client certificates
 - set: tls.issuer=a,tls.secret=b
-  says: tls.issuer and tls.secret exclude each other
+  says: tls.issuer and tls.secret are mutually exclusive
 - set: tls.issuer=a,tls.clients=false,tls.members=plain
   says: neither clients nor members would use TLS
 - set: tls.enabled=false,tls.issuer=a
@@ -23,19 +23,17 @@
   says: "This chart has no value replicaCount, which is from another chart or version: use replicas"
 - set: replics=3
   says: This chart has no value replics
-- set: backup=null
-  says: Use --reset-then-reuse-values
 - set: settings.data=/data
   says: settings has data, which the chart itself sets
 - set: restore.from=a.grove
-  says: it names a claim and a file in it
+  says: use the name of a claim and a file in it
 - set: restore.from=b/a.grove
   upgrade: true
   says: restore.from is only for a new release
 - set: backup.schedule=daily
   says: backup.schedule is "daily"
 - release: grove-members
-  says: this name could belong to a part of another release
+  says: this name could collide with an object of another release
 - release: "1st"
   says: members get its name as their host name
 - release: a-name-that-is-longer-than-kubernetes-can-use-it
@@ -45,7 +43,7 @@
 - set: console.port=4102
   says: The ports peer and console are both 4102
 - set: console.port=4106,settings.console\.port=4107
-  says: settings has console.port, and a value of the chart sets it, too
+  says: settings has console.port, and a chart value sets it to another port
 - set: zookeeper.securePort=2281,tls.clients=false
   says: zookeeper.securePort uses the certificate of the client port
 - set: zookeeper.serviceName=zk
@@ -64,8 +62,6 @@
   says: podSecurityContext has the key enabled
 - set: extraEnv[0].name=GROVE_SERVERS
   says: extraEnv has GROVE_SERVERS, a name that the chart itself uses
-- set: affinity=null
-  says: Use --reset-then-reuse-values instead of --reuse-values
 - set: authentication.required=true
   says: authentication.required needs superuser.secret
 - set: tokens.issuers.sso.issuer=https://sso.example.com
@@ -77,9 +73,16 @@
 - set: backup.continuous.rclone.remote=store:backups
   says: set backup.continuous.enabled
 - set: backup.continuous.enabled=true,backup.continuous.rclone.remote=backups
-  says: it names a remote of rclone
-- set: backup.continuous.enabled=true,backup.continuous.rclone=null
-  says: use --reset-then-reuse-values
+  says: use an rclone remote
+- {set: "policy.closed={/}", says: policy needs superuser.secret}
+- {set: "superuser.secret=root,policy.closed={/billing}", says: policy.closed must contain / (recommended) or /zookeeper}
+- {set: "superuser.secret=root,policy.tenants.billing.znodes=5", says: policy.closed must contain}
+- {set: "superuser.secret=root,policy.access.closed={/}", says: put the contents of access directly below policy}
+- {set: "superuser.secret=root,policy.closed={/},policy.tenant.a=b", says: "'tenant' does not match"}
+- {set: "networkPolicy.enabled=false,networkPolicy.egress.enabled=true", says: need a network policy}
+- {set: "networkPolicy.egress.extra[0].ports[0].port=443", says: set networkPolicy.egress.enabled}
+- {set: "serviceAccount.create=false,serviceAccount.annotations.a=b", says: annotate the existing account}
+- {set: memory=512m, says: 'memory is "512m"'}
 # Earlier charts accepted these.
 - set: backup.continuous=null,monitoring.alerts=true,monitoring.serviceMonitor=true
 - release: grove-continuous

@@ -3,7 +3,7 @@ if [[ -z "${published:-}" &&
   "$(cat /etc/grove-connection/ca.crt 2>/dev/null)" != "$(cat /etc/grove-tls/ca.crt)" ]]; then
   for _ in {1..10}; do
     certificate && break
-    echo "the ConfigMap $CERTIFICATE_CONFIG_MAP has not received ca.crt"
+    echo "could not copy ca.crt into the ConfigMap $CERTIFICATE_CONFIG_MAP"
     sleep 30
   done &
 fi

@@ -4,7 +4,7 @@ set -euo pipefail
 refuse() { echo "$GROVE_MEMBER is unchanged: $*" >&2 && exit 1; }
 [[ "$*" =~ ^(--again)?$ ]] || refuse "the backup comes from the standard input, and the only option is --again"
 [[ -n "${PAUSED:-}" ]] || refuse "its member is not paused"
-! grep -q '^restore.file=' "$GROVE_CONFIG" || refuse "empty the value restore.from first, and delete the pods again"
+! grep -q '^restore.file=' "$GROVE_CONFIG" || refuse "clear the value restore.from first, and delete the pods again"
 cd /var/lib/grove
 umask 077
 rm -f restore.part.*
@@ -15,7 +15,7 @@ cat >"$part" || refuse "the backup could not be written to its volume"
 verdict="$(grove snapshot verify - <"$part")" || refuse "the backup cannot be used"
 backup="${verdict##*intact, }"
 if [[ -z "$*" && -e data ]] && ! grep -qsx state=waiting data/grove.member && grep -qsxF "$backup" restored; then
-  refuse "this backup was restored here before, and the data may be newer. --again goes back to it once more"
+  refuse "this backup was restored here before, and the data may be newer. Use --again to restore it anyway"
 fi
 sync "$part"
 mv "$part" restore.grove

@@ -4,7 +4,7 @@ folder=/var/lib/grove/data
 if grep -qsx state=removed "$folder/grove.member"; then
   rm -rf "$folder.removed"
   mv "$folder" "$folder.removed"
-  echo "this member was removed: it starts with an empty folder, and its old one is $folder.removed"
+  echo "this member was removed: it starts with an empty data directory, and the old one is now $folder.removed"
 fi
 # After `kubectl scale`, the list lacks the new pods. Their entries differ from the first one only in the name.
 if [[ ",$GROVE_MEMBERS" != *",$GROVE_MEMBER="* ]]; then

@@ -1,6 +1,6 @@
 # Writes through the first of $GROVE_SERVERS, and reads through each other one. Members that have just started get a
 # minute until `grove doctor` has to find nothing wrong.
-until findings="$(grove doctor 2>&1)"; do
+until findings="$(grove doctor --timeout=30s 2>&1)"; do
   if ((SECONDS >= 60)); then
     echo "$findings"
     exit 1

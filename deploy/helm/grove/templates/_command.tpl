@@ -14,6 +14,11 @@ metadata:
   {{- include "grove.annotations" (list .) }}
 spec:
   restartPolicy: {{ $job.restartPolicy | default "Never" }}
+  {{- $account := .Values.serviceAccount }}
+  {{- /* For workload identity. The job that verifies a backup runs before the chart has created the account. */}}
+  {{- if or (not $account.create) (and $servers (or $account.name $account.annotations)) }}
+  serviceAccountName: {{ include "grove.serviceAccount" . }}
+  {{- end }}
   automountServiceAccountToken: false
   enableServiceLinks: false
   {{- include "grove.podSpec" . | nindent 2 }}

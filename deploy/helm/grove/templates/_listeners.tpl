@@ -3,9 +3,9 @@ Listeners have the labels of the members and one more. So they share the headles
 certificate, which may have been made before there were any.
 */}}
 
-{{/* The name of their StatefulSet and service; empty without listeners. The values of an older chart lack the key. */}}
+{{/* The name of their StatefulSet and service; empty without listeners. */}}
 {{- define "grove.listeners" -}}
-{{ if (.Values.listeners).enabled }}{{ include "grove.fullname" . }}-listeners{{ end }}
+{{ if .Values.listeners.enabled }}{{ include "grove.fullname" . }}-listeners{{ end }}
 {{- end }}
 
 {{- define "grove.listenerSelector" -}}
@@ -29,11 +29,9 @@ matchExpressions:
 {{- $name := include "grove.fullname" . -}}
 {{- if include "grove.listeners" . -}}
   {{- if not .Values.changeMembers -}}
-    {{- fail "listeners join and leave by themselves, for which they read the API of Kubernetes: set changeMembers to true." -}}
+    {{- fail "Listeners need the Kubernetes API to join and leave automatically: set changeMembers to true." -}}
   {{- else if gt (len $name) 42 -}}
-    {{- fail (printf "The name %s is too long for listeners: Kubernetes adds to it, so they need one of at most 42 characters." $name) -}}
-  {{- else if kindIs "invalid" .Values.listeners.replicas -}}
-    {{- fail "listeners.replicas is missing. If an older chart installed the release, use --reset-then-reuse-values instead of --reuse-values." -}}
+    {{- fail (printf "The name %s is too long for listeners: Kubernetes appends suffixes to it, so use at most 42 characters." $name) -}}
   {{- else if or (hasKey .Values.podLabels "grove.io/listener") (hasKey .Values.commonLabels "grove.io/listener") -}}
     {{- fail "podLabels or commonLabels has grove.io/listener, which the chart itself sets: remove it." -}}
   {{- end -}}

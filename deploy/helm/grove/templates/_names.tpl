@@ -121,17 +121,19 @@ has only the first. The second is one that no pod of another chart has.
 {{ join "," $servers }}
 {{- end }}
 
-{{/* The names in the certificate, with commas. */}}
-{{- define "grove.certificateHosts" -}}
-{{- $members := printf "%s-members.%s.svc" (include "grove.fullname" .) .Release.Namespace }}
-{{- $service := printf "%s.%s" (include "grove.fullname" .) .Release.Namespace }}
-{{- $names := list (printf "*.%s" $members) (printf "*.%s.%s" $members .Values.clusterDomain) (include "grove.fullname" .) $service }}
-{{- $names = concat $names (list (printf "%s.svc" $service) (printf "%s.svc.%s" $service .Values.clusterDomain) "localhost") .Values.tls.hosts }}
-{{- with include "grove.listeners" . }}
-  {{- $long := printf "%s.%s" . $.Release.Namespace }}
-  {{- $names = concat $names (list . $long (print $long ".svc") (printf "%s.svc.%s" $long $.Values.clusterDomain)) }}
-{{- end }}
-{{- join "," $names }}
+{{/* The names in the certificate besides tls.hosts, separated by commas: call with the root and the namespace. */}}
+{{- define "grove.ownHosts" -}}
+{{- $root := index . 0 -}}
+{{- $namespace := index . 1 -}}
+{{- $name := include "grove.fullname" $root -}}
+{{- $members := printf "*.%s-members.%s.svc" $name $namespace -}}
+{{- $names := list $members (printf "%s.%s" $members $root.Values.clusterDomain) -}}
+{{- range $service := compact (list $name (include "grove.listeners" $root)) -}}
+  {{- $long := printf "%s.%s" $service $namespace -}}
+  {{- $names = concat $names (list $service $long (print $long ".svc") (printf "%s.svc.%s" $long $root.Values.clusterDomain)) -}}
+  {{- if eq $service $name -}}{{- $names = append $names "localhost" -}}{{- end -}}
+{{- end -}}
+{{- join "," $names -}}
 {{- end }}
 
 {{/* Not empty when the pods make the certificate. */}}
@@ -157,6 +159,10 @@ has only the first. The second is one that no pod of another chart has.
 {{- $own := gt $generation 1 | ternary (printf "certificate-%d" $generation) "certificate" -}}
 {{ .Values.tls.secret | default (printf "%s-%s" (include "grove.fullname" .) (ternary $own "tls" (empty .Values.tls.issuer))) }}
 {{- end -}}
+{{- end }}
+
+{{- define "grove.serviceAccount" -}}
+{{ .Values.serviceAccount.name | default (include "grove.fullname" .) }}
 {{- end }}
 
 {{- define "grove.backupClaim" -}}
@@ -201,11 +207,10 @@ replace.lost.members=true
 {{- if .Values.zookeeper.port }}
 zookeeper.port={{ .Values.zookeeper.port }}
 {{- end }}
-{{- with .Values.zookeeper.securePort }}
-zookeeper.secure.port={{ . }}
+{{- range $key, $port := dict "zookeeper.secure.port" .Values.zookeeper.securePort "console.port" .Values.console.port }}
+{{- if and $port (not (hasKey $.Values.settings $key)) }}
+{{ $key }}={{ $port }}
 {{- end }}
-{{- with .Values.console.port }}
-console.port={{ . }}
 {{- end }}
 {{- if and (include "grove.ports" . | fromYaml).console (kindIs "invalid" (index .Values.settings "console.host")) }}
 {{- $name := printf "%s-console" (include "grove.fullname" .) }}
@@ -246,8 +251,6 @@ jwt.issuers.file=/etc/grove/issuers.properties
 restore.file=/restore/{{ include "grove.restoreFile" . }}
 {{- end }}
 {{- range $key, $value := .Values.settings }}
-{{- if not (kindIs "invalid" $value) }}
 {{ $key }}={{ include "grove.text" $value }}
-{{- end }}
 {{- end }}
 {{- end }}

@@ -33,13 +33,13 @@ with .svc: every certificate of the members has these names, and they resolve in
 {{- end }}
 
 {{- define "grove.zookeeperAddress" -}}
-{{ required "Grove has no port for clients of ZooKeeper: set zookeeper.port to 2181 in its values." (include "grove.connectionStrings" . | fromYaml).ZOOKEEPER_SERVERS }}
+{{ required "Grove has no port for ZooKeeper clients: set zookeeper.port to 2181 in its values." (include "grove.connectionStrings" . | fromYaml).ZOOKEEPER_SERVERS }}
 {{- end }}
 
 {{/* The source of a volume with the file ca.crt, and without the members' key, wherever the certificate comes from. */}}
 {{- define "grove.authorityVolume" -}}
 secret:
-  secretName: {{ required "Grove has no authority, because tls.enabled is false in its values." (include "grove.tlsSecret" .) | quote }}
+  secretName: {{ required "Grove has no CA certificate, because tls.enabled is false in its values." (include "grove.tlsSecret" .) | quote }}
   items:
     - key: ca.crt
       path: ca.crt

@@ -23,9 +23,30 @@
 {{ $global.storageClass | default .Values.storage.class | default $global.defaultStorageClass | default "" }}
 {{- end }}
 
-{{/* The key of a claim for that; empty for the default class. */}}
+{{/* The class in the claim template of a StatefulSet, in the same notation. */}}
+{{- define "grove.classOfSet" -}}
+{{- $claim := (first .spec.volumeClaimTemplates).spec -}}
+{{ if hasKey $claim "storageClassName" }}{{ $claim.storageClassName | default "-" }}{{ end }}
+{{- end }}
+
+{{/* The class to render. Claim templates are immutable, so they keep their way of naming the default class. */}}
+{{- define "grove.claimClass" -}}
+{{- $class := include "grove.storageClass" . -}}
+{{- $set := dict -}}
+{{- if .Values.checkCluster -}}{{- $set = lookup "apps/v1" "StatefulSet" .Release.Namespace (include "grove.fullname" .) -}}{{- end -}}
+{{- if dig "spec" "volumeClaimTemplates" list $set -}}
+  {{- $made := include "grove.classOfSet" $set -}}
+  {{- if ne (empty $made) (empty $class) -}}
+    {{- $named := lookup "storage.k8s.io/v1" "StorageClass" "" (print $made $class) -}}
+    {{- if eq (dig "metadata" "annotations" "storageclass.kubernetes.io/is-default-class" "" $named) "true" -}}{{- $class = $made -}}{{- end -}}
+  {{- end -}}
+{{- end -}}
+{{ $class }}
+{{- end }}
+
+{{/* The key storageClassName of a claim; empty for the default class. */}}
 {{- define "grove.storageClassName" -}}
-{{ with include "grove.storageClass" . }}storageClassName: {{ eq . "-" | ternary "" . | quote }}{{ end }}
+{{ with include "grove.claimClass" . }}storageClassName: {{ eq . "-" | ternary "" . | quote }}{{ end }}
 {{- end }}
 
 {{/* What the pods of members and jobs have in common: how they get the image, where they run, and as whom. */}}

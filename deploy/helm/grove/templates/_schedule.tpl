@@ -3,7 +3,7 @@ The longest time between two runs of backup.schedule, in seconds. Only the coars
 the result can be too large by less than one unit of that field.
 */}}
 {{- define "grove.backupInterval" -}}
-{{- $schedule := .Values.backup.schedule -}}
+{{- $schedule := regexReplaceAll "\\s+" (trim .Values.backup.schedule) " " -}}
 {{- $macros := dict "@hourly" "0 * * * *" "@daily" "0 0 * * *" "@midnight" "0 0 * * *" "@weekly" "0 0 * * 0" "@monthly" "0 0 1 * *" "@yearly" "0 0 1 1 *" "@annually" "0 0 1 1 *" -}}
 {{- $fields := get $macros $schedule | default $schedule | lower -}}
 {{- range $number, $name := splitList " " "sun mon tue wed thu fri sat" -}}
@@ -41,7 +41,7 @@ the result can be too large by less than one unit of that field.
   {{- else -}}{{ mul $minutes 60 }}
   {{- end -}}
 {{- else -}}
-  {{- fail (printf "backup.schedule is %q: it has five fields as in cron, such as \"0 3 * * *\" for each night at 3." $schedule) -}}
+  {{- fail (printf "backup.schedule is %q: use the five fields of cron, such as \"0 3 * * *\" for every night at 3:00." $schedule) -}}
 {{- end -}}
 {{- end }}
 

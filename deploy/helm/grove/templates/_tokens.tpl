@@ -13,20 +13,20 @@
 {{- define "grove.checkAuthentication" -}}
 {{- $v := .Values -}}
 {{- if and $v.authentication.required (not $v.superuser.secret) -}}
-  {{- fail "authentication.required needs superuser.secret: backups, helm test and commands in the pods authenticate with it. README.md makes one." -}}
+  {{- fail "authentication.required needs superuser.secret: backups, helm test and commands in the pods authenticate with it. See \"Secure setup\" in the chart's README." -}}
 {{- end -}}
 {{- if and (include "grove.issuers" .) (index $v.settings "jwt.issuers.file") -}}
-  {{- fail "tokens.issuers and jwt.issuers.file in settings exclude each other: members read one file of issuers." -}}
+  {{- fail "tokens.issuers and jwt.issuers.file in settings are mutually exclusive: members read only one issuers file." -}}
 {{- end -}}
 {{- range $name, $issuer := $v.tokens.issuers -}}
   {{- if not (regexMatch "^[-_.A-Za-z0-9]{1,63}$" $name) -}}
-    {{- fail (printf "tokens.issuers has %q: the name of an issuer has up to 63 letters, digits, '.', '-' and '_'." $name) -}}
+    {{- fail (printf "tokens.issuers has %q: an issuer name consists of up to 63 letters, digits, '.', '-' and '_'." $name) -}}
   {{- end -}}
   {{- if and $issuer (eq $name "k8s") $v.tokens.kubernetes -}}
-    {{- fail "tokens.issuers has k8s, but tokens.kubernetes takes that name: choose another." -}}
+    {{- fail "tokens.issuers has k8s, but tokens.kubernetes takes that name: rename the issuer." -}}
   {{- end -}}
   {{- if and $issuer (not $issuer.keys) (not (regexMatch `^(https://|http://(localhost|127\.[0-9.]+|\[::1\])([:/]|$))` $issuer.issuer)) -}}
-    {{- fail (printf "tokens.issuers.%s.issuer must begin with https://, unless its keys are given." $name) -}}
+    {{- fail (printf "tokens.issuers.%s.issuer must begin with https://, unless the issuer has the value keys." $name) -}}
   {{- end -}}
 {{- end -}}
 {{- end }}

@@ -3,6 +3,7 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   name: {{ include "grove.fullname" . }}-backup
+  namespace: {{ quote $.Release.Namespace }}
   labels:
     {{- include "grove.partLabels" (list . "backup") | nindent 4 }}
   {{- include "grove.annotations" (list .) }}

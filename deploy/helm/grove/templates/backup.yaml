@@ -7,6 +7,7 @@ apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
   name: {{ include "grove.backupClaim" . }}
+  namespace: {{ quote $.Release.Namespace }}
   labels:
     {{- include "grove.partLabels" (list . "backup") | nindent 4 }}
   annotations:
@@ -27,11 +28,12 @@ apiVersion: {{ if semverCompare ">=1.21-0" .Capabilities.KubeVersion.Version }}b
 kind: CronJob
 metadata:
   name: {{ include "grove.fullname" . }}-backup
+  namespace: {{ quote $.Release.Namespace }}
   labels:
     {{- include "grove.partLabels" (list . "backup") | nindent 4 }}
   {{- include "grove.annotations" (list .) }}
 spec:
-  schedule: {{ .Values.backup.schedule | quote }}
+  schedule: {{ .Values.backup.schedule | trim | quote }}
   concurrencyPolicy: Forbid
   jobTemplate:
     metadata:
@@ -52,6 +54,7 @@ kind: Job
 metadata:
   # The pod of a job can't be changed, so another pod gives another job.
   name: {{ include "grove.fullname" . }}-backup-{{ sha256sum $pod | trunc 8 }}
+  namespace: {{ quote $.Release.Namespace }}
   labels:
     {{- include "grove.partLabels" (list . "backup") | nindent 4 }}
   {{- include "grove.annotations" (list .) }}

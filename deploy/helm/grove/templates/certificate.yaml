@@ -1,9 +1,11 @@
 {{- $secret := include "grove.tlsSecret" . }}
+{{- $own := include "grove.ownHosts" (list . .Release.Namespace) | splitList "," }}
 {{- if and .Values.tls.enabled .Values.tls.issuer }}
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
   name: {{ include "grove.fullname" . }}
+  namespace: {{ quote $.Release.Namespace }}
   labels:
     {{- include "grove.labels" . | nindent 4 }}
   {{- include "grove.annotations" (list .) }}
@@ -19,18 +21,25 @@ spec:
     encoding: PKCS8
     rotationPolicy: Always
   dnsNames:
-    {{- include "grove.certificateHosts" . | splitList "," | toYaml | nindent 4 }}
+    {{- concat $own .Values.tls.hosts | toYaml | nindent 4 }}
 {{- else if include "grove.ownsCertificate" . }}
 {{- $hosts := join "," .Values.tls.hosts }}
 {{- $old := lookup "v1" "Secret" .Release.Namespace $secret | default dict }}
-{{- if and (dig "data" "tls.crt" "" $old) (ne $hosts (dig "metadata" "annotations" "grove.io/hosts" "" $old)) }}
-  {{- fail (printf "tls.hosts has changed, but the certificate in the secret %s is made only once. Leave the value, or raise tls.generation as README.md says under TLS." $secret) }}
+{{- if dig "data" "tls.crt" "" $old }}
+  {{- $made := dig "metadata" "annotations" "grove.io/hosts" "" $old }}
+  {{- $sets := list }}
+  {{- range list $hosts $made }}{{ $sets = append $sets (lower . | splitList "," | concat $own | compact | uniq | sortAlpha | join ",") }}{{ end }}
+  {{- if ne (first $sets) (last $sets) }}
+    {{- fail (printf "tls.hosts has changed, but the certificate in the secret %s is immutable. Keep the old hosts (%s), or raise tls.generation: see \"TLS\" in the chart's README." $secret ($made | default "none")) }}
+  {{- end }}
+  {{- $hosts = $made }}
 {{- end }}
 # The first pod adds a certificate and makes the secret immutable. It stays with the volumes after an uninstall.
 apiVersion: v1
 kind: Secret
 metadata:
   name: {{ $secret }}
+  namespace: {{ quote $.Release.Namespace }}
   labels:
     {{- include "grove.labels" . | nindent 4 }}
   {{- $kept := dict "helm.sh/resource-policy" "keep" "argocd.argoproj.io/sync-options" "Prune=false,Delete=false" }}

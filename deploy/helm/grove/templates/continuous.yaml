@@ -1,4 +1,4 @@
-{{- if (.Values.backup.continuous).enabled }}
+{{- if .Values.backup.continuous.enabled }}
 {{- $v := .Values.backup.continuous }}
 {{- $name := printf "%s-continuous" (include "grove.fullname" .) }}
 {{- $labels := include "grove.partLabels" (list . "continuous") }}
@@ -28,6 +28,7 @@ apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
   name: {{ $name }}
+  namespace: {{ quote $.Release.Namespace }}
   labels:
     {{- $labels | nindent 4 }}
   annotations:
@@ -47,12 +48,13 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: {{ $name }}
+  namespace: {{ quote $.Release.Namespace }}
   labels:
     {{- $labels | nindent 4 }}
   {{- include "grove.annotations" (list .) }}
 spec:
   replicas: 1
-  # Only one process can write into the folder.
+  # Only one process can write to the directory.
   strategy:
     type: Recreate
   selector:
@@ -65,6 +67,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: {{ $name }}
+  namespace: {{ quote $.Release.Namespace }}
   labels:
     {{- $labels | nindent 4 }}
   {{- include "grove.annotations" (list .) }}
@@ -83,6 +86,7 @@ apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   name: {{ $name }}
+  namespace: {{ quote $.Release.Namespace }}
   labels:
     {{- $labels | nindent 4 }}
   {{- include "grove.annotations" (list .) }}
@@ -92,9 +96,7 @@ spec:
       {{- toYaml $selector | nindent 6 }}
   policyTypes: ["Ingress"]
   ingress:
-    - ports:
-        - protocol: TCP
-          port: 9290
+    {{- include "grove.adminIngress" . | nindent 4 }}
 {{- end }}
 {{- if .Values.monitoring.serviceMonitor }}
 ---
@@ -102,6 +104,7 @@ apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
   name: {{ $name }}
+  namespace: {{ quote $.Release.Namespace }}
   labels:
     {{- merge ($labels | fromYaml) .Values.monitoring.labels | toYaml | nindent 4 }}
   {{- include "grove.annotations" (list .) }}

@@ -5,6 +5,7 @@ apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
   name: {{ include "grove.fullname" . }}
+  namespace: {{ quote $.Release.Namespace }}
   labels:
     {{- merge (include "grove.labels" . | fromYaml) .Values.monitoring.labels | toYaml | nindent 4 }}
   {{- include "grove.annotations" (list .) }}
@@ -26,6 +27,7 @@ apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
   name: {{ include "grove.fullname" . }}
+  namespace: {{ quote $.Release.Namespace }}
   labels:
     {{- merge (include "grove.labels" . | fromYaml) .Values.monitoring.labels | toYaml | nindent 4 }}
   {{- include "grove.annotations" (list .) }}
@@ -42,9 +44,9 @@ spec:
             severity: critical
           annotations:
             summary: No member of {{ $job }} is scraped
-            description: Prometheus knows no member of this release. The ensemble may be down, and no other alert can fire.
+            description: Prometheus has no target for any member of this release. The ensemble may be down, and no other alert can fire.
             runbook_url: docs/operate/runbook.md#grovenotscraped
-        {{- if (.Values.backup.continuous).enabled }}
+        {{- if .Values.backup.continuous.enabled }}
         - alert: GroveContinuousBackupLags
           # A pod that has never started is no target.
           expr: absent(up{job="continuous-backup", namespace="{{ .Release.Namespace }}", ensemble="{{ $name }}"})
@@ -52,8 +54,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The continuous backup of {{ $name }} does not run
-            description: The release plans one, and Prometheus knows no such pod.
+            summary: The continuous backup of {{ $name }} is not running
+            description: The release enables a continuous backup, but Prometheus has no target for its pod.
             runbook_url: docs/operate/runbook.md#grovecontinuousbackuplags
         {{- end }}
   {{- end }}
@@ -64,6 +66,7 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   name: {{ include "grove.fullname" . }}-dashboard
+  namespace: {{ quote $.Release.Namespace }}
   labels:
     {{- include "grove.labels" . | nindent 4 }}
     grafana_dashboard: "1"

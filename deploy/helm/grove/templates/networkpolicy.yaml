@@ -1,9 +1,11 @@
 {{- if .Values.networkPolicy.enabled }}
+{{- $egress := .Values.networkPolicy.egress }}
 # Only members reach the ports between members: without TLS, any process that reaches them can speak for any session.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   name: {{ include "grove.fullname" . }}
+  namespace: {{ quote $.Release.Namespace }}
   labels:
     {{- include "grove.labels" . | nindent 4 }}
   {{- include "grove.annotations" (list .) }}
@@ -11,7 +13,7 @@ spec:
   podSelector:
     matchLabels:
       {{- include "grove.selector" . | nindent 6 }}
-  policyTypes: ["Ingress"]
+  policyTypes: ["Ingress"{{ if $egress.enabled }}, "Egress"{{ end }}]
   ingress:
     - from:
         - podSelector:
@@ -40,7 +42,36 @@ spec:
                 values: [{{ include "grove.fullname" $ | quote }}, {{ include "grove.fullname" $ }}-jobs]
       {{- end }}
     # Probes and Prometheus.
+    {{- include "grove.adminIngress" . | nindent 4 }}
+{{- if $egress.enabled }}
+  egress:
+    {{- include "grove.egress" . | nindent 4 }}
+    {{- if or (include "grove.usesApi" .) .Values.tokens.kubernetes }}
+    # The Kubernetes API. Most network plug-ins see the address and port behind its service.
     - ports:
-        - protocol: TCP
-          port: 9290
+        - {protocol: TCP, port: 443}
+        - {protocol: TCP, port: 6443}
+      {{- with $egress.apiServer }}
+      to:
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
+    {{- end }}
+---
+# For the jobs, the test and the continuous backup.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: {{ include "grove.fullname" . }}-jobs
+  namespace: {{ quote $.Release.Namespace }}
+  labels:
+    {{- include "grove.partLabels" (list . "jobs") | nindent 4 }}
+  {{- include "grove.annotations" (list .) }}
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: {{ include "grove.fullname" . }}-jobs
+  policyTypes: ["Egress"]
+  egress:
+    {{- include "grove.egress" . | nindent 4 }}
+{{- end }}
 {{- end }}

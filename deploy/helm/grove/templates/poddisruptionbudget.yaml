@@ -9,6 +9,7 @@ apiVersion: {{ if semverCompare ">=1.21-0" $.Capabilities.KubeVersion.Version }}
 kind: PodDisruptionBudget
 metadata:
   name: {{ $name }}
+  namespace: {{ quote $.Release.Namespace }}
   labels:
     {{- include "grove.labels" $ | nindent 4 }}
   {{- include "grove.annotations" (list $) }}

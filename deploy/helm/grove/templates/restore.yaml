@@ -1,9 +1,11 @@
-{{- if .Values.restore.from }}
+{{- /* An upgrade that repeats restore.from restores nothing. */}}
+{{- if and .Values.restore.from (not (lookup "apps/v1" "StatefulSet" .Release.Namespace (include "grove.fullname" .))) }}
 # Reads the backup first. When it is missing or damaged, the installation ends here and has made nothing else.
 apiVersion: batch/v1
 kind: Job
 metadata:
   name: {{ include "grove.fullname" . }}-verify
+  namespace: {{ quote $.Release.Namespace }}
   labels:
     {{- include "grove.partLabels" (list . "jobs") | nindent 4 }}
   annotations:

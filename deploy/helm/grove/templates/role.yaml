@@ -1,10 +1,11 @@
-{{- if include "grove.usesApi" . }}
+{{- if and .Values.rbac.create (include "grove.usesApi" .) }}
 {{- $name := include "grove.fullname" . }}
 # All that members may do with the API of Kubernetes.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
   name: {{ $name }}
+  namespace: {{ quote $.Release.Namespace }}
   labels:
     {{- include "grove.labels" . | nindent 4 }}
   {{- include "grove.annotations" (list .) }}

@@ -1,9 +1,10 @@
-{{- if include "grove.usesApi" . }}
+{{- if and .Values.rbac.create (include "grove.usesApi" .) }}
 {{- $name := include "grove.fullname" . }}
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
   name: {{ $name }}
+  namespace: {{ quote $.Release.Namespace }}
   labels:
     {{- include "grove.labels" . | nindent 4 }}
   {{- include "grove.annotations" (list .) }}
@@ -14,5 +15,5 @@ roleRef:
 subjects:
   # Of the namespace of this binding.
   - kind: ServiceAccount
-    name: {{ $name }}
+    name: {{ include "grove.serviceAccount" . }}
 {{- end }}

@@ -4,6 +4,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: {{ . }}
+  namespace: {{ quote $.Release.Namespace }}
   labels:
     {{- include "grove.partLabels" (list $ "listeners") | nindent 4 }}
   {{- include "grove.annotations" (list $) }}

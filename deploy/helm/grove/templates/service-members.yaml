@@ -4,6 +4,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: {{ include "grove.fullname" . }}-members
+  namespace: {{ quote $.Release.Namespace }}
   labels:
     {{- include "grove.labels" . | nindent 4 }}
   {{- include "grove.annotations" (list .) }}

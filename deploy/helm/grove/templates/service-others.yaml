@@ -5,6 +5,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: {{ include "grove.fullname" . }}-console
+  namespace: {{ quote $.Release.Namespace }}
   labels:
     {{- include "grove.partLabels" (list . "console") | nindent 4 }}
   {{- include "grove.annotations" (list .) }}
@@ -22,6 +23,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: {{ include "grove.withRelease" (list . .Values.zookeeper.serviceName) | quote }}
+  namespace: {{ quote $.Release.Namespace }}
   labels:
     {{- include "grove.partLabels" (list . "zookeeper") | nindent 4 }}
   {{- include "grove.annotations" (list .) }}

@@ -13,6 +13,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: {{ $pod }}-peer
+  namespace: {{ quote $.Release.Namespace }}
   labels:
     {{- include "grove.labels" $ | nindent 4 }}
   {{- include "grove.annotations" (list $) }}

@@ -3,6 +3,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: {{ include "grove.fullname" . }}
+  namespace: {{ quote $.Release.Namespace }}
   labels:
     {{- include "grove.labels" . | nindent 4 }}
   {{- include "grove.annotations" (list . .Values.service.annotations) }}

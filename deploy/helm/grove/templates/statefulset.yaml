@@ -21,6 +21,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: {{ $listens | ternary $listeners (include "grove.fullname" .) }}
+  namespace: {{ quote $.Release.Namespace }}
   labels:
     {{- include "grove.labels" . | nindent 4 }}
   {{- include "grove.annotations" (list . (.Chart.IsRoot | ternary dict (dict "grove.io/dependency" (dir .Template.BasePath)))) }}
@@ -57,7 +58,7 @@ spec:
         {{- end }}
         {{- toYaml $annotations | nindent 8 }}
     spec:
-      serviceAccountName: {{ include "grove.fullname" . }}
+      serviceAccountName: {{ include "grove.serviceAccount" . }}
       automountServiceAccountToken: false
       # Variables such as GROVE_PORT, made from the service's name, would be mistaken for settings.
       enableServiceLinks: false
@@ -139,6 +140,10 @@ spec:
             - name: GROVE_BOOTSTRAP
               value: "false"
             {{- end }}
+            {{- with include "grove.bootstrapPath" . }}
+            - name: GROVE_BOOTSTRAP_CLOSED_PATH
+              value: {{ . }}
+            {{- end }}
             {{- if .Values.zoneLabel }}
             - name: GROVE_ZONE
               {{- with get (include "grove.texts" .Values.nodeSelector | fromYaml) .Values.zoneLabel }}
@@ -157,7 +162,7 @@ spec:
             - name: CERTIFICATE_SECRET
               value: {{ include "grove.tlsSecret" . }}
             - name: CERTIFICATE_HOSTS
-              value: {{ include "grove.certificateHosts" . | quote }}
+              value: {{ concat (include "grove.ownHosts" (list . "$(POD_NAMESPACE)") | splitList ",") .Values.tls.hosts | join "," | quote }}
             {{- end }}
             {{- if include "grove.publishesAuthority" . }}
             - name: CERTIFICATE_CONFIG_MAP

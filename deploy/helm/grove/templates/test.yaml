@@ -1,5 +1,5 @@
-{{- /* Helm renders this file first, and older values lack what it reads. */}}
-{{- include "grove.checkKeys" . }}
+{{- /* Helm renders the files in reverse alphabetical order, so all others see the normalized values. */}}
+{{- include "grove.normalize" . }}
 {{- $job := dict "name" "test" "script" "test.sh" }}
 {{- $pod := include "grove.commandPod" (list . $job (int .Values.replicas)) | fromYaml }}
 # For `helm test`. `kubectl apply` takes it for an ordinary pod, which can't be changed: so its name changes with it.
@@ -7,6 +7,7 @@ apiVersion: v1
 kind: Pod
 metadata:
   name: {{ include "grove.fullname" . }}-test-{{ toJson $pod.spec | sha256sum | trunc 6 }}
+  namespace: {{ quote $.Release.Namespace }}
   labels:
     {{- toYaml $pod.metadata.labels | nindent 4 }}
   annotations:

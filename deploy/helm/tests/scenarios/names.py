@@ -35,9 +35,11 @@ def released_dependency(trial: Trial) -> None:
     said = trial.refusal("upgrade", "shop", trial.folder / "renamed", *flags)
     require("The ensemble shop would be replaced" in said, said)
 
-    classed = (*flags, f"--set=global.storageClass={namespace.all('storageclasses')[0]['metadata']['name']}")
+    default = f"--set=global.storageClass={namespace.all('storageclasses')[0]['metadata']['name']}"
+    namespace.helm("upgrade", "shop", trial.folder / "kept", *flags, default)
+    classed = (*flags, "--set=global.storageClass=-")
     said = trial.refusal("upgrade", "shop", trial.folder / "kept", *classed)
-    require("but the volumes were made with the default class" in said, said)
+    require("but the volumes were created with the default class" in said, said)
     namespace.kubectl("delete", "statefulset", "shop", "--cascade=orphan")
     namespace.helm("upgrade", "shop", trial.folder / "kept", *classed)
 
@@ -58,8 +60,17 @@ def applied(trial: Trial) -> None:
         trial.namespace.kubectl("apply", "-f", "-", given=manifests)
 
 
+def reused_values(trial: Trial) -> None:
+    """With --reuse-values, the chart gets the defaults of the last release, which lack all later values."""
+    trial.namespace.helm("install", "reused", released_chart(trial.folder), *trial.flags(IDLE, "tls.hosts={b,a}"))
+    trial.namespace.helm("upgrade", "reused", CHART, "--reuse-values")
+    trial.namespace.helm("upgrade", "reused", CHART, "--reuse-values", "--set=tls.hosts={a,b,localhost}")
+    trial.namespace.helm("rollback", "reused", "1")
+
+
 def play(trial: Trial) -> None:
     """Upgrade with Helm, and with kubectl."""
     released_dependency(trial)
     name_of_another_chart(trial)
     applied(trial)
+    reused_values(trial)

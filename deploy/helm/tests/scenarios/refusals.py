@@ -31,6 +31,9 @@ def references(trial: Trial) -> None:
     trial.namespace.kubectl("create", "secret", "generic", "half", "--from-literal=tls.crt=", "--from-literal=tls.key=")
     refuses(trial, "tls.secret=half", "The secret half, named by tls.secret, has no key ca.crt")
 
+    refuses(trial, "serviceAccount.create=false", f"but {here} has no service account grove")
+    refuses(trial, "tokens.kubernetes=true", "A new ensemble with authentication needs superuser.secret")
+
     new = (f"--namespace={trial.namespace.name}-new", "--create-namespace")
     refuses(trial, "superuser.secret=root", f"but {here}-new has no such secret", *new)
     accepts(trial, "replicas=3", *new)
@@ -50,6 +53,7 @@ def after_plain_manifests(trial: Trial) -> None:
     trial.namespace.kubectl("create", "-f", "-", given=manifests)
     refuses(trial, "tls.enabled=true", "TLS between members can't go from plain to required", "--take-ownership")
     accepts(trial, "tls.members=accept", "--take-ownership")
+    accepts(trial, "tls.enabled=false,tokens.kubernetes=true", "--take-ownership")
     trial.namespace.kubectl("delete", "-f", "-", given=manifests)
 
 
@@ -57,10 +61,12 @@ def changes(trial: Trial) -> None:
     """Some values of a release can't change, or not in one step."""
     trial.namespace.helm("install", "grove", CHART, "--no-hooks", *trial.flags(IDLE))
     accepts(trial, "heap=256m")
-    refuses(trial, "storage.size=20Gi", "storage.size is 20Gi, but the volumes were made with 10Gi")
+    accepts(trial, "storage.size=10240Mi")
+    accepts(trial, "storage.size=10737418240")
+    refuses(trial, "storage.size=20Gi", "storage.size is 20Gi, but the volumes were created with 10Gi")
     refuses(trial, "replicas=1,changeMembers=false", "grove-0 -- grove members remove grove-2")
     refuses(trial, "replicas=1", "too few of the pods that would stay are ready")
-    refuses(trial, "cluster=other", "The data folders have the name grove")
+    refuses(trial, "cluster=other", "The data directories belong to the cluster grove")
     accepts(trial, "tls.generation=2")
     refuses(trial, "tls.enabled=false", "TLS between members can't go from required to plain in one step")
     refuses(
@@ -73,10 +79,34 @@ def other_names(trial: Trial) -> None:
     refuses(trial, "nameOverride=a", "The ensemble grove would be replaced by an empty one called grove-a")
     trial.namespace.kubectl("wait", "--for=create", "persistentvolumeclaim/data-grove-0", "--timeout=5m")
     trial.namespace.helm("uninstall", "grove")
-    refuses(trial, "restore.from=old/a.grove", "the claim data-grove-0 has stayed from an earlier ensemble")
+    refuses(trial, "restore.from=old/a.grove", "the claim data-grove-0 is left from an earlier ensemble")
     trial.namespace.helm("install", "grove", CHART, "--no-hooks", *trial.flags(IDLE, "nameOverride=a"))
     refuses(trial, "heap=256m", "The ensemble grove-a would be replaced by an empty one called grove")
     accepts(trial, "fullnameOverride=grove-a")
+
+
+def kept_claims(trial: Trial) -> None:
+    """Claims outlast their release, and hold its member list."""
+    namespace = trial.namespace
+    namespace.helm("uninstall", "grove")
+    namespace.helm("install", "grove", CHART, *trial.flags(IDLE, "replicas=5,listeners.enabled=true"))
+    for claim in ("data-grove-4", "data-grove-listeners-1"):
+        namespace.kubectl("wait", "--for=create", f"persistentvolumeclaim/{claim}", "--timeout=5m")
+    namespace.helm("uninstall", "grove")
+    refuses(trial, "replicas=5", "The claim data-grove-listeners-0 is left from a listener")
+    refuses(trial, "replicas=1,listeners.enabled=true", "has left the claims of more members: data-grove-1")
+    accepts(trial, "replicas=5,listeners.enabled=true,tokens.kubernetes=true")
+    notes = namespace.helm("install", "grove", CHART, *trial.flags(IDLE, "listeners.enabled=true,listeners.replicas=0"))
+    require("data-grove-4" in notes and "data-grove-listeners-0" in notes, f"the notes name no claim:\n{notes}")
+
+
+def repeated_restore(trial: Trial) -> None:
+    """An upgrade may repeat restore.from, but not change it. Kubernetes stores the size as 1Gi."""
+    command = ("upgrade", "--install", "restored", CHART, "--no-hooks")
+    for _ in range(2):
+        trial.namespace.helm(*command, *trial.flags(IDLE, "restore.from=old/a.grove,storage.size=1024Mi"))
+    said = trial.refusal(*command, *trial.flags(IDLE, "restore.from=old/b.grove,storage.size=1024Mi"))
+    require("restore.from is only for a new release" in said, said)
 
 
 def play(trial: Trial) -> None:
@@ -85,3 +115,5 @@ def play(trial: Trial) -> None:
     after_plain_manifests(trial)
     changes(trial)
     other_names(trial)
+    kept_claims(trial)
+    repeated_restore(trial)

@@ -27,6 +27,8 @@ def play(trial: Trial) -> None:
     require(f"jwt:k8s/system:serviceaccount:{namespace.name}:api" in identities, f"the pod is {identities}")
     answer("create", "/by-token", "written", "--token-file=/tokens/grove")
     require("written" in trial.grove("get", "/by-token", PATIENTLY), "the pod could not write")
+    listed = answer("sessions", "list", "--token-file=/tokens/grove")
+    require("NO_AUTH" in listed, f"the pod is an administrator: {listed}")
     other = answer("get", "/by-token", "--token-file=/tokens/other")
     require("not for the audience grove" in other, f"a token for another audience gets: {other}")
     stranger = answer("get", "/by-token")

@@ -1,0 +1,58 @@
+"""The secure setup of the README works as written, and its policy follows upgrades, rollbacks and `kubectl apply`."""
+
+import re
+
+from runner.basics import CHECKOUT, PATIENTLY, attempt, require, say
+from runner.manual import Manual
+from runner.trial import CHART, Trial
+
+PAGE = CHECKOUT / "deploy/helm/README.md"
+READER = "jwt:k8s/system:serviceaccount:audit:reader"
+AUDITORS = (f"policy.roles.auditors.members={{{READER}}}", "policy.roles.auditors.grants./billing=r")
+
+
+def blocks(language: str) -> list[str]:
+    """Give the examples of the section."""
+    (section,) = re.findall(r"(?s)\n## Secure setup\n(.*?)\n## ", PAGE.read_text())
+    return re.findall(rf"(?s)```{language}\n(.*?)```", section)
+
+
+def may(trial: Trial, identity: str, *question: str) -> bool:
+    """Tell whether a client with this identity has a permission or a duty."""
+    command = ["grove", "can-i", *question, f"--as={identity}", PATIENTLY]
+    done = attempt("kubectl", "-n", trial.namespace.name, "exec", "grove-0", "--", *command)
+    require(done.returncode in (0, 8), f"can-i failed: {done.stdout}{done.stderr}")
+    return done.returncode == 0
+
+
+def play(trial: Trial) -> None:
+    """One member suffices."""
+    namespace, file = trial.namespace, trial.folder / "secure.yaml"
+    file.write_text(blocks("yaml")[0])
+    done = Manual(trial).shell(blocks("sh")[0])
+    require(done.returncode == 0, done.stderr)
+
+    def release(*values: str) -> list[object]:
+        return ["grove", CHART, "-f", file, *trial.flags("replicas=1", *values)]
+
+    # Without the hook, the ensemble stays as it is before the job has run.
+    namespace.helm("install", *release(), "--no-hooks", "--wait", "--wait-for-jobs")
+    require(not may(trial, READER, "create", "/billing"), "a stranger can act before the policy is applied")
+
+    namespace.helm("upgrade", *release())
+    require(may(trial, "group:k8s/system:serviceaccounts:billing", "write", "/billing"), "the team has no access")
+    require(may(trial, "user:admin", "backup"), "admin is not an administrator")
+    require(not may(trial, READER, "backup"), "a stranger is an administrator")
+    namespace.helm("test", "grove")
+
+    said = trial.refusal("upgrade", *release("policy.roles.admins.members={user:nobody}"))
+    require("nobody" in said, f"a wrong policy gave: {said}")
+    say("a wrong policy fails the upgrade")
+
+    manifests = namespace.helm("template", *release(*AUDITORS), "--skip-tests")
+    namespace.kubectl("apply", "-f", "-", given=manifests)
+    (job,) = re.findall(r"name: (grove-policy-\w+)", manifests)
+    namespace.kubectl("wait", "--for=condition=complete", f"job/{job}", "--timeout=5m")
+    require(may(trial, READER, "read", "/billing"), "kubectl has not applied the policy")
+    namespace.helm("rollback", "grove", "2")
+    require(not may(trial, READER, "read", "/billing"), "the rollback has not removed the role")
