@@ -20,10 +20,9 @@ record BootstrapPolicy(String closedPath) {
             return batch;
         }
         AccessEdit close = new AccessEdit.SetMode(new ZnodePath(closedPath), PathMode.CLOSED);
+        OptionalLong version = OptionalLong.of(state.access().version());
         Stream<Command> first = Stream.of(
-                new Command.RaiseFeatureLevel(FeatureLevel.ACCESS),
-                new Command.ChangeAccess(
-                        List.of(close), OptionalLong.of(state.access().version())));
+                new Command.RaiseFeatureLevel(FeatureLevel.ACCESS), new Command.ChangeAccess(List.of(close), version));
         Stream<CommandEnvelope> all = Stream.concat(first.map(CommandEnvelope::ofEnsemble), batch.envelopes().stream());
         return new Batch(batch.timeMs(), all.toList());
     }
