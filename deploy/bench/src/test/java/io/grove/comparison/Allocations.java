@@ -36,11 +36,11 @@ record Allocations(Rounds rounds) implements Measurement {
                 List.of(
                         "leader under `set` 8 × 32",
                         "ops/s",
-                        "bytes allocated for each",
-                        "pauses",
-                        "their median, ms",
-                        "the longest, ms",
-                        "paused, % of the time"));
+                        "bytes allocated per write",
+                        "GC pauses",
+                        "median, ms",
+                        "longest, ms",
+                        "time paused, %"));
         Ensembles.inTurns(systems, rounds, "allocation", this::turn)
                 .forEach((system, samples) -> table.add(row(system, samples)));
         return "%s\nTotals of %s.".formatted(table, rounds);

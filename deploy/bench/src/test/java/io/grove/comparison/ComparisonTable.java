@@ -84,7 +84,7 @@ final class ComparisonTable {
         Map<String, List<String>> rivals = new LinkedHashMap<>();
         if (subject(systems).isPresent()) {
             rivals.put(
-                    "Grove to the better peer",
+                    "Grove / best other",
                     systems.stream()
                             .filter(name -> !name.startsWith(GroveSystem.NAME))
                             .toList());

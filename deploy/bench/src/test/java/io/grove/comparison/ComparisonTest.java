@@ -26,7 +26,7 @@ class ComparisonTest {
         StolenTime before = StolenTime.parse("cpu  100 0 50 800 0 0 0 50 7 7");
 
         assertThat(StolenTime.parse("cpu  150 0 60 820 0 0 0 70 9 9").since(before))
-                .contains(" 20 % ");
+                .isEqualTo("CPU steal time: 20 %.");
     }
 
     @Test

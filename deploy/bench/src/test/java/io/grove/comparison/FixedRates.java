@@ -45,11 +45,12 @@ record FixedRates(List<Schedule> schedules, Rounds rounds, Optional<Path> plot) 
 
     @Override
     public String markdown(Ensembles ensembles) throws Exception {
-        List<String> head = new ArrayList<>(List.of("`set` a second"));
+        List<String> head = new ArrayList<>(List.of("target writes/s"));
         ensembles.all().forEach(system -> head.addAll(List.of(system.name() + ": p50, p99, p99.9 ms", "CPU µs")));
         MarkdownTable table = new MarkdownTable(0, head);
         MarkdownTable details = new MarkdownTable(
-                2, List.of("`set` a second", "system", "p99 ms of each round", "longest ms", "pauses of Java members"));
+                2,
+                List.of("target writes/s", "system", "p99 ms of each round", "longest ms", "pauses of Java members"));
         LatencyPlot picture = new LatencyPlot();
         for (Schedule schedule : schedules) {
             String rate = "%,d".formatted(schedule.rate());
@@ -68,7 +69,7 @@ record FixedRates(List<Schedule> schedules, Rounds rounds, Optional<Path> plot) 
             return text;
         }
         Files.writeString(plot.get(), picture.svg());
-        return "![The latency of writes over their rate. The table has the figures.](%s)\n\n%s"
+        return "![Write latency by throughput. The table has the figures.](%s)\n\n%s"
                 .formatted(plot.get().getFileName(), text);
     }
 
@@ -95,7 +96,7 @@ record FixedRates(List<Schedule> schedules, Rounds rounds, Optional<Path> plot) 
             long failures =
                     turns.stream().mapToLong(turn -> turn.outcome().failures()).sum();
             return List.of(
-                    "not held%s: %,.0f a second%s"
+                    "not sustained%s: %,.0f/s%s"
                             .formatted(
                                     missed == turns.size() ? "" : " in " + missed + " of " + turns.size(),
                                     Spread.of(turns, turn -> turn.outcome().rate())

@@ -38,17 +38,17 @@ record Footprints(Duration load, Duration rest) implements Measurement {
         MarkdownTable table = new MarkdownTable(
                 1,
                 List.of(
-                        "resident memory of a member, MB",
+                        "resident memory per member, MB",
                         "after " + Rounds.seconds(load) + " of `set` 8 × 32",
                         Rounds.seconds(rest) + " later",
-                        "the same without mapped files"));
+                        "excluding mapped files"));
         for (Loaded loaded : all) {
             ComparedSystem system = loaded.system();
             loaded.rested().pause(rest);
             table.add(List.of(
                     system.name(), loaded.megabytes(), megabytes(system, "VmRSS"), megabytes(system, "RssAnon")));
         }
-        return table + "\nThe smallest and the largest of the three members.";
+        return table + "\nRanges over the three members.";
     }
 
     private static String megabytes(ComparedSystem system, String field) throws IOException {

@@ -70,7 +70,7 @@ final class LatencyPlot {
                 "<svg xmlns='http://www.w3.org/2000/svg' width='%d' height='%d' viewBox='0 0 %1$d %2$d' role='img'"
                         + " font-family='sans-serif' font-size='12' fill='#222'>",
                 WIDTH, HEIGHT);
-        put("<title>The latency of writes over their rate</title>");
+        put("<title>Write latency by throughput</title>");
         put("<rect width='%d' height='%d' rx='6' fill='#fff'/>", WIDTH, HEIGHT);
         legend();
         panel("median", new Panel(LEFT, rates, latencies, Point::p50Ms));
@@ -79,7 +79,7 @@ final class LatencyPlot {
                 WIDTH / 2.0,
                 HEIGHT - 12,
                 "middle",
-                "Both axes are logarithmic. A system has no mark at a rate that it did not hold.");
+                "Both axes are logarithmic. Rates that a system did not sustain are not plotted.");
         put("</svg>");
         return svg.toString();
     }
@@ -104,7 +104,7 @@ final class LatencyPlot {
             put("<path d='M%.1f %dV%d' stroke='#ddd'/>", panel.x(rate), TOP, BOTTOM);
             text(panel.x(rate), BOTTOM + 18, "middle", label(rate / 1_000));
         }
-        text(middle, BOTTOM + 36, "middle", "thousand writes a second");
+        text(middle, BOTTOM + 36, "middle", "thousand writes per second");
         put(
                 "<text transform='translate(%d %d) rotate(-90)' text-anchor='middle'>latency, ms</text>",
                 panel.left() - 42, (TOP + BOTTOM) / 2);

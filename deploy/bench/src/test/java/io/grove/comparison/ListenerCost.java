@@ -72,10 +72,10 @@ final class ListenerCost implements Callable<Integer>, Measurement {
                 1,
                 List.of(
                         "listeners",
-                        "leader's CPU for a write, µs",
+                        "leader's CPU per write, µs",
                         "bytes allocated",
                         "bytes sent",
-                        "writes in a log entry",
+                        "writes per log entry",
                         "idle leader's CPU, % of a core"));
         try (Listeners listeners = new Listeners(system)) {
             for (int count : counts) {
@@ -87,7 +87,7 @@ final class ListenerCost implements Callable<Integer>, Measurement {
                 table.add(row(count, costs, idlePercent(system, rounds)));
             }
         }
-        return "%s\n%,d writes a second at three voters; medians of %s. The rows were measured in this order."
+        return "%s\n%,d writes/s with three voters; medians of %s. The rows were measured in this order."
                 .formatted(table, rate, rounds);
     }
 
@@ -165,7 +165,7 @@ final class ListenerCost implements Callable<Integer>, Measurement {
         Function<ToDoubleFunction<Cost>, String> median =
                 figure -> MarkdownTable.figure(Spread.of(costs, figure).median());
         return List.of(
-                count + (costs.stream().allMatch(Cost::isHeld) ? "" : ", rate not held"),
+                count + (costs.stream().allMatch(Cost::isHeld) ? "" : ", rate not sustained"),
                 median.apply(Cost::cpuMicros),
                 median.apply(Cost::allocatedBytes),
                 median.apply(Cost::sentBytes),

@@ -81,10 +81,10 @@ final class MachineLimits implements Measurement {
     /** Measures all of them, in about 40 s. */
     @Override
     public String markdown(Ensembles ensembles) throws Exception {
-        return "| limit of this machine | per second | CPU µs each |\n|---|---:|---:|\n"
-                + row("4 KiB forced to disk, one after the other", forcedWrites(folder), 1)
-                + row("100 bytes there and back on a gRPC stream, 8 × 32", echoes(), 1)
-                + row("`set` in log entries of 64, three members of Raft alone", raft(folder), COMMANDS_PER_ENTRY);
+        return "| operation | per second | CPU µs each |\n|---|---:|---:|\n"
+                + row("sequential 4 KiB write with fsync", forcedWrites(folder), 1)
+                + row("100-byte round trip on a gRPC stream, 8 × 32", echoes(), 1)
+                + row("`set` on Raft alone, three members, 64 per log entry", raft(folder), COMMANDS_PER_ENTRY);
     }
 
     private static String row(String what, BenchResult result, int each) {

@@ -59,10 +59,10 @@ final class ManySessions implements AutoCloseable {
     String measure() throws Exception {
         try (GroveClient client = ensemble.client()) {
             client.create(FOLDER, null).join();
-            note(ensemble.step("open them", this::open), sessions.size());
-            kill("kill the leader, until all are back", ensemble.leader());
-            kill("restart it, then kill the follower with most, until all are back", busiestFollower());
-            Step firing = ensemble.step("set each ephemeral, until each watch has fired", () -> fire(client));
+            note(ensemble.step("open the sessions", this::open), sessions.size());
+            kill("kill the leader, until all reconnect", ensemble.leader());
+            kill("restart it and kill the busiest follower, until all reconnect", busiestFollower());
+            Step firing = ensemble.step("set all ephemerals, until all watches fire", () -> fire(client));
             note(firing, count(CrowdSession::hasEvent));
             long expired = count(CrowdSession::isExpired);
             long ephemerals = sessions.size()
@@ -74,9 +74,9 @@ final class ManySessions implements AutoCloseable {
             return String.format(
                     Locale.ROOT,
                     """
-                    %,d sessions with a timeout of %d s, %d on each connection; three members with heaps of %s.
+                    %,d sessions with a timeout of %d s, %d per connection; three members with %s heaps.
                     Lost: %d sessions, %d ephemerals, %d watches; %d watches got RESYNC.
-                    The largest member took %,.0f MB of memory; one with %,d sessions had %,.0f MB of live heap.
+                    The largest member used %,.0f MB; a member with %,d sessions had %,.0f MB of live heap.
 
                     | step | sessions | seconds | longest write, s | failed writes | elections |
                     |---|---:|---:|---:|---:|---:|

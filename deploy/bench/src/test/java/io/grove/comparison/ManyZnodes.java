@@ -49,8 +49,8 @@ final class ManyZnodes {
         List<Step> steps = new ArrayList<>();
         long zxid;
         try (GroveClient client = ensemble.client()) {
-            steps.add(ensemble.step("load, 100 znodes in a commit", () -> load(client)));
-            steps.add(ensemble.step("write a snapshot, in the leader", () -> causeSnapshots(client))
+            steps.add(ensemble.step("load, 100 znodes per commit", () -> load(client)));
+            steps.add(ensemble.step("write the leader's snapshot", () -> causeSnapshots(client))
                     .taking(gauge(ensemble.leader(), "grove_raft_snapshot_write_seconds")));
             zxid = client.set(path(0), value()).join().stat().mzxid();
             client.set(path(0), value()).join();
@@ -73,7 +73,7 @@ final class ManyZnodes {
         members.forget(follower);
         steps.add(ensemble.step(
                 "`grove history show` of a znode", () -> ensemble.command("history", "show", path(0), "--at=" + zxid)));
-        steps.add(ensemble.step("fill a new member, until it votes and is ready", () -> replace(follower)));
+        steps.add(ensemble.step("add a member, until it votes and is ready", () -> replace(follower)));
         return new Figures(count, steps, snapshot, liveHeap, resident);
     }
 
@@ -157,8 +157,8 @@ final class ManyZnodes {
 
     static String markdown(Figures small, Figures large, String heap) {
         StringBuilder text = new StringBuilder(String.format(Locale.ROOT, """
-                Three members with heaps of %s and no limit of the state; znodes of 100 random characters.
-                The last three columns are of the larger tree.
+                Three members with %s heaps and no state size limit; znodes of 100 random characters.
+                The last three columns refer to the larger tree.
 
                 | seconds | %,d znodes | %,d | ratio | longest write, s | failed writes | elections |
                 |---|---:|---:|---:|---:|---:|---:|
@@ -169,8 +169,8 @@ final class ManyZnodes {
         }
         return text
                 + row("snapshot, MB", small.snapshot() / MB, large.snapshot() / MB, "| |")
-                + row("live heap of a member, MB", small.liveHeap() / MB, large.liveHeap() / MB, "| |")
-                + row("memory of a member, MB", small.resident() / MB, large.resident() / MB, "| |");
+                + row("live heap per member, MB", small.liveHeap() / MB, large.liveHeap() / MB, "| |")
+                + row("memory per member, MB", small.resident() / MB, large.resident() / MB, "| |");
     }
 
     private static String row(String name, double small, double large, String writes) {

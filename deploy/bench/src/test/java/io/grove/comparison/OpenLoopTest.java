@@ -109,8 +109,8 @@ class OpenLoopTest {
         OpenLoop.Outcome above = thousandASecond().load(1_050);
 
         assertThat(FixedRates.cells(turns(below))).containsExactly("1.0, 1.0, 1.0", "111");
-        assertThat(FixedRates.cells(turns(above))).containsExactly("not held: 1,000 a second", "-");
-        assertThat(FixedRates.cells(turns(below, above)).get(0)).startsWith("not held in 1 of 2");
+        assertThat(FixedRates.cells(turns(above))).containsExactly("not sustained: 1,000/s", "-");
+        assertThat(FixedRates.cells(turns(below, above)).get(0)).startsWith("not sustained in 1 of 2");
     }
 
     @Test
@@ -130,7 +130,7 @@ class OpenLoopTest {
         OpenLoop.Outcome outcome =
                 new OpenLoop(server, server::pass).run(new Schedule(500, Duration.ofSeconds(1)), List.of(client));
 
-        assertThat(FixedRates.cells(turns(outcome)).get(0)).isEqualTo("not held: 499 a second, 1 failed");
+        assertThat(FixedRates.cells(turns(outcome)).get(0)).isEqualTo("not sustained: 499/s, 1 failed");
     }
 
     @Test

@@ -38,7 +38,7 @@ record RateTurn(OpenLoop.Outcome outcome, Duration membersCpu, int pauses) {
     public String toString() {
         return "%s, %,.0f op/s, p99 %.1f ms, %d failed"
                 .formatted(
-                        outcome.isHeld() ? "held" : "not held",
+                        outcome.isHeld() ? "sustained" : "not sustained",
                         outcome.rate(),
                         latencyMs(List.of(this), 99),
                         outcome.failures());

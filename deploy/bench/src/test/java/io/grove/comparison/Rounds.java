@@ -37,7 +37,7 @@ record Rounds(int count, Duration warmup, Duration length) {
 
     @Override
     public String toString() {
-        return "%d round%s of %s, after %s of load"
+        return "%d round%s of %s, after %s of warm-up"
                 .formatted(count, count == 1 ? "" : "s", seconds(length), seconds(warmup));
     }
 }

@@ -111,12 +111,12 @@ final class ScaleComparison implements Callable<Integer> {
     }
 
     private void measureStart(ComparedSystem system) throws Exception {
-        note(system, "CPU of a new member until it is ready, s", start(system).toMillis() / 3e3);
-        note(system, "sessions opened per second at new members", openingRate(system));
+        note(system, "new member's CPU time until ready, s", start(system).toMillis() / 3e3);
+        note(system, "sessions opened per second on new members", openingRate(system));
     }
 
     private String terms() {
-        return "%d cores, %s, JDK %s; %,d sessions, %,d znodes, heaps of %s, snapshots after %,d entries of the log."
+        return "%d cores, %s, JDK %s; %,d sessions, %,d znodes, %s heaps, snapshots every %,d log entries."
                 .formatted(
                         Runtime.getRuntime().availableProcessors(),
                         System.getProperty("os.name"),
@@ -143,10 +143,10 @@ final class ScaleComparison implements Callable<Integer> {
             isWarm = Compilers.of(system).haveRested(before, begun.elapsed());
         }
         note(system, "sessions with an ephemeral, opened per second", median(ROUNDS, () -> openingRate(system)));
-        note(system, "members' CPU while idle, without sessions, % of a core", idleCpu(system));
+        note(system, "members' idle CPU without sessions, % of a core", idleCpu(system));
         List<LoadClient> clients = openSessions(system);
         try {
-            note(system, "the same with all sessions", idleCpu(system));
+            note(system, "idle CPU with all sessions", idleCpu(system));
         } finally {
             LoadClient.closeAll(clients);
         }
@@ -223,11 +223,11 @@ final class ScaleComparison implements Callable<Integer> {
                         VALUE));
             }
             creating.awaitAll();
-            note(system, "znodes created per second, 100 in a commit", perSecond(znodes, begun));
+            note(system, "znodes created per second, 100 per commit", perSecond(znodes, begun));
         }
         if (heapBefore.isPresent()) {
             double added = liveHeap(system).orElseThrow() - heapBefore.getAsLong();
-            note(system, "heap of a member for each znode, bytes", added / znodes);
+            note(system, "heap per znode, bytes", added / znodes);
         }
         system.awaitReady(Deadline.after(PATIENCE));
     }
@@ -256,7 +256,7 @@ final class ScaleComparison implements Callable<Integer> {
         if (command.isEmpty()) {
             return;
         }
-        note(system, "a command in the shell reads a value, s", median(COMMAND_RUNS, () -> secondsOf(command)));
+        note(system, "command-line read, s", median(COMMAND_RUNS, () -> secondsOf(command)));
     }
 
     private static double secondsOf(List<String> command) throws Exception {
@@ -291,19 +291,19 @@ final class ScaleComparison implements Callable<Integer> {
             delays.end();
             LoadClient.closeAll(clients);
         }
-        note(system, "99 % of writes take less than, ms", delays.p99Ms(false));
-        note(system, "the same while a member writes a snapshot", delays.p99Ms(true));
+        note(system, "p99 write latency, ms", delays.p99Ms(false));
+        note(system, "p99 during a snapshot, ms", delays.p99Ms(true));
         long largest = folders.stream().mapToLong(SnapshotFiles::largest).max().orElse(0);
-        note(system, "the largest snapshot, or database, MB", largest / MB);
+        note(system, "largest snapshot or database, MB", largest / MB);
     }
 
     private void measureRestart(ComparedSystem system) throws Exception {
         String member = follower(system);
         note(
                 system,
-                "memory of a member, MB",
+                "memory per member, MB",
                 Memory.resident(system.process(member).pid()) / MB);
-        note(system, "killed and started again, ready after, s", median(ROUNDS, () -> restartSeconds(system, member)));
+        note(system, "restart after a kill, until ready, s", median(ROUNDS, () -> restartSeconds(system, member)));
     }
 
     private static double restartSeconds(ComparedSystem system, String member) throws Exception {

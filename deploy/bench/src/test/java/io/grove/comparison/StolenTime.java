@@ -24,7 +24,6 @@ record StolenTime(long stolen, long all) {
 
     /** A sentence for the terms of a measurement that began then. */
     String since(StolenTime earlier) {
-        return "The host withheld %d %% of the processors' time."
-                .formatted(Math.round(100.0 * (stolen - earlier.stolen) / (all - earlier.all)));
+        return "CPU steal time: %d %%.".formatted(Math.round(100.0 * (stolen - earlier.stolen) / (all - earlier.all)));
     }
 }

@@ -78,8 +78,8 @@ final class TenantComparison implements Callable<Integer> {
         }
         Path folder = Files.createTempDirectory("grove-tenants");
         StolenTime before = StolenTime.now();
-        StringBuilder table = new StringBuilder("| system | flood | its operations a second | members' CPU, cores |"
-                + " quiet p50, ms | p99, ms | times alone | failed writes, lost sessions, RESYNC |\n"
+        StringBuilder table = new StringBuilder("| system | flood | flood ops/s | members' CPU, cores |"
+                + " quiet p50, ms | p99, ms | p99 slowdown | failed writes, lost sessions, RESYNC |\n"
                 + "|---|---|---:|---:|---:|---:|---:|---:|\n");
         for (String name : systems) {
             try (ComparedSystem system =
@@ -91,7 +91,7 @@ final class TenantComparison implements Callable<Integer> {
                 table.append(measure(name, system));
             }
         }
-        String result = "%d cores, JDK %s; %,d sessions,  %d rounds of %d s.\n%s\n\n%s"
+        String result = "%d cores, JDK %s; %,d sessions, %d rounds of %d s.\n%s\n\n%s"
                 .formatted(
                         Runtime.getRuntime().availableProcessors(),
                         System.getProperty("java.version"),

@@ -27,7 +27,7 @@ record YoungClients(List<ComparedWorkload> workloads, Rounds rounds) implements 
                     Ensembles.inTurns(ensembles.all(), rounds, "young " + workload, system -> turn(system, workload)));
         }
         System.out.println(table.detailed());
-        return "%s\nMedians of %s in a new Java VM. %d operations failed."
+        return "%s\nMedians of %s in a cold JVM. %d operations failed."
                 .formatted(table.compact("client's CPU", Figures::clientCpuMicros), rounds, table.failures());
     }
 
