@@ -13,7 +13,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.job }} has no leader"
-          description: "No member leads. Nothing can be written, and linearizable reads wait."
+          description: "No member is the leader. Writes and linearizable reads are unavailable."
           runbook_url: docs/operate/runbook.md#grovenoleader
 
       - alert: GroveNotScraped
@@ -26,8 +26,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "No member of {{ $labels.job }} is scraped"
-          description: "All members have vanished from Prometheus. The ensemble may be down, and no other alert can fire."
+          summary: "No member of {{ $labels.job }} is being scraped"
+          description: "Prometheus has no targets for the ensemble. It may be down, and no other alert can fire."
           runbook_url: docs/operate/runbook.md#grovenotscraped
 
       - alert: GroveMemberDown
@@ -41,7 +41,7 @@ groups:
           severity: warning
         annotations:
           summary: "Member {{ $labels.peer }}{{ $labels.instance }} of {{ $labels.job }} is down"
-          description: "It answers neither the leader nor, if it is named by an address, Prometheus."
+          description: "The member does not respond to the leader or, if an address is shown, to Prometheus scrapes."
           runbook_url: docs/operate/runbook.md#grovememberdown
 
       - alert: GroveNoSpareMember
@@ -52,8 +52,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.job }} stops writing when one more member fails"
-          description: "So many voters are down that all of the others are needed for a majority."
+          summary: "{{ $labels.job }} loses its quorum if one more member fails"
+          description: "All remaining voters are needed for a majority."
           runbook_url: docs/operate/runbook.md#grovenosparemember
 
       - alert: GroveReplicasMismatch
@@ -62,8 +62,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "The members of {{ $labels.job }} are not the pods of its StatefulSets"
-          description: "A member without a pod is still listed, a pod is no member, or that of a voter has no vote."
+          summary: "The members of {{ $labels.job }} do not match its StatefulSet pods"
+          description: "A member has no pod, a pod is not a member, or a voter's pod has no vote."
           runbook_url: docs/operate/runbook.md#grovereplicasmismatch
 
       - alert: GroveMemberNotReady
@@ -72,8 +72,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Member {{ $labels.instance }} of {{ $labels.job }} runs, but is not ready"
-          description: "Clients are not sent to it. Its page /readyz says why."
+          summary: "Member {{ $labels.instance }} of {{ $labels.job }} is running but not ready"
+          description: "Clients are not routed to the member. Its /readyz endpoint gives the reason."
           runbook_url: docs/operate/runbook.md#grovemembernotready
 
       - alert: GroveStateDiffers
@@ -82,7 +82,7 @@ groups:
           severity: critical
         annotations:
           summary: "Members of {{ $labels.job }} have different data"
-          description: "The digests of their states differ at the same zxid."
+          description: "The members' state digests differ at the same zxid."
           runbook_url: docs/operate/runbook.md#grovestatediffers
 
       - alert: GroveElectionsOften
@@ -92,8 +92,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.job }} elects leaders again and again"
-          description: "{{ $value }} elections in 15 minutes. Writes wait during each."
+          summary: "{{ $labels.job }} has frequent leader elections"
+          description: "{{ $value }} elections in 15 minutes. Writes pause during each election."
           runbook_url: docs/operate/runbook.md#groveelectionsoften
 
       - alert: GroveDiskSlow
@@ -105,7 +105,7 @@ groups:
           severity: warning
         annotations:
           summary: "The disk of {{ $labels.instance }} of {{ $labels.job }} is slow"
-          description: "One in a hundred log entries takes {{ $value | humanizeDuration }} or more to reach it."
+          description: "The p99 fsync latency of the log is {{ $value | humanizeDuration }}."
           runbook_url: docs/operate/runbook.md#grovediskslow
 
       - alert: GroveDiskStalled
@@ -114,8 +114,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "The disk of {{ $labels.instance }} of {{ $labels.job }} does not answer"
-          description: "A write has not returned for {{ $value | humanizeDuration }}."
+          summary: "The disk of {{ $labels.instance }} of {{ $labels.job }} has stalled"
+          description: "A disk write has been blocked for {{ $value | humanizeDuration }}."
           runbook_url: docs/operate/runbook.md#grovediskstalled
 
       - alert: GroveDiskFillsUp
@@ -128,8 +128,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "The disk of {{ $labels.instance }} of {{ $labels.job }} fills up"
-          description: "It is full within a day, or has less than 256 MiB left. The member ends before it is full."
+          summary: "The disk of {{ $labels.instance }} of {{ $labels.job }} is filling up"
+          description: "It will be full within a day, or has under 256 MiB free. The member exits before it is full."
           runbook_url: docs/operate/runbook.md#grovediskfillsup
 
       - alert: GroveOverloaded
@@ -138,7 +138,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} of {{ $labels.job }} refuses requests"
+          summary: "{{ $labels.instance }} of {{ $labels.job }} is rejecting requests"
           description: "Clients get OVERLOADED, because the limit {{ $labels.limit }} is reached."
           runbook_url: docs/operate/runbook.md#groveoverloaded
 
@@ -149,8 +149,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "The tenant {{ $labels.tenant }} of {{ $labels.job }} nears its limit on {{ $labels.resource }}"
-          description: "It uses {{ $value | humanizePercentage }} of the limit, and gets no more beyond it."
+          summary: "Tenant {{ $labels.tenant }} of {{ $labels.job }} is near its limit on {{ $labels.resource }}"
+          description: "The tenant uses {{ $value | humanizePercentage }} of the limit. Requests beyond it fail."
           runbook_url: docs/operate/runbook.md#grovetenantnearlimit
 
       - alert: GroveTenantThrottled
@@ -161,8 +161,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "The tenant {{ $labels.tenant }} of {{ $labels.job }} is throttled"
-          description: "Its requests wait or are refused, because it is at a limit on requests, sessions or watches."
+          summary: "Tenant {{ $labels.tenant }} of {{ $labels.job }} is throttled"
+          description: "The tenant's requests are delayed or rejected by its rate, session or watch limit."
           runbook_url: docs/operate/runbook.md#grovetenantthrottled
 
       - alert: GroveSnapshotFails
@@ -171,7 +171,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} of {{ $labels.job }} can't write snapshots"
-          description: "Its log grows until one succeeds."
+          description: "The member's log grows until a snapshot succeeds."
           runbook_url: docs/operate/runbook.md#grovesnapshotfails
 
       - alert: GroveCertificateEnds
@@ -180,8 +180,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "A certificate of {{ $labels.instance }} of {{ $labels.job }} ends soon"
-          description: "In {{ $value | humanizeDuration }}. Then clients or members refuse to connect."
+          summary: "A certificate of {{ $labels.instance }} of {{ $labels.job }} expires soon"
+          description: "It expires in {{ $value | humanizeDuration }}. After that, TLS connections fail."
           runbook_url: docs/operate/runbook.md#grovecertificateends
 
       - alert: GroveBackupOld
@@ -194,8 +194,8 @@ groups:
         annotations:
           summary: "{{ $labels.job }} has no recent backup"
           description: >-
-            {{ if gt $value 1e9 }}None has succeeded.{{ else }}The newest one is {{ $value | humanize }} times as old as
-            planned.{{ end }}
+            {{ if gt $value 1e9 }}No backup has succeeded.{{ else }}The newest backup is {{ $value | humanize }} backup
+            intervals old.{{ end }}
           runbook_url: docs/operate/runbook.md#grovebackupold
 
       - alert: GroveContinuousBackupLags
@@ -208,8 +208,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "The continuous backup at {{ $labels.instance }} lags"
-          description: "Its files, or their copy, lack more than the last minute, or the process does not answer."
+          summary: "The continuous backup at {{ $labels.instance }} is lagging"
+          description: "The backup or its copy is more than a minute behind, or the process is down."
           runbook_url: docs/operate/runbook.md#grovecontinuousbackuplags
 
       - alert: GroveSessionsNearLimit
@@ -218,8 +218,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.job }} has almost as many sessions as it allows"
-          description: "{{ $value | humanizePercentage }} of sessions.max. At the limit no client can open one."
+          summary: "{{ $labels.job }} is near its session limit"
+          description: "{{ $value | humanizePercentage }} of sessions.max. At the limit, new sessions are rejected."
           runbook_url: docs/operate/runbook.md#grovesessionsnearlimit
 
       - alert: GroveStateNearLimit
@@ -228,7 +228,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.job }} has almost as much data as it allows"
+          summary: "{{ $labels.job }} is near its state size limit"
           description: "{{ $value | humanizePercentage }} of state.bytes.max. At the limit, writes that add data fail."
           runbook_url: docs/operate/runbook.md#grovestatenearlimit
 
@@ -238,6 +238,6 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "The members of {{ $labels.job }} run different programs"
+          summary: "The members of {{ $labels.job }} run different versions"
           description: "They report {{ $value }} versions or commits. An upgrade may have stopped halfway."
           runbook_url: docs/operate/runbook.md#grovemixedversions

@@ -406,7 +406,7 @@ tests:
           - exp_labels: {job: grove, namespace: a, severity: warning}
             exp_annotations:
               summary: grove has no recent backup
-              description: None has succeeded.
+              description: No backup has succeeded.
               runbook_url: docs/operate/runbook.md#grovebackupold
   - name: "GroveContinuousBackupLags fires"
     interval: 1m
