@@ -28,7 +28,7 @@ public record AclEntry(Identity identity, Set<Permission> permissions) {
         int last = text.lastIndexOf(':');
         if (first < 1 || last == first) {
             throw new IllegalArgumentException(
-                    "'" + text + "' is no entry SCHEME:ID:PERMISSIONS, such as world:anyone:r or auth::rwcda");
+                    "'" + text + "' is not an ACL entry SCHEME:ID:PERMISSIONS, such as world:anyone:r or auth::rwcda");
         }
         EnumSet<Permission> permissions = EnumSet.noneOf(Permission.class);
         text.substring(last + 1).chars().forEach(letter -> permissions.add(Permission.ofLetter((char) letter)));

@@ -121,7 +121,7 @@ public sealed class BlockingReader permits BlockingGrove {
     final <T> T await(Supplier<CompletableFuture<T>> call) throws InterruptedException {
         if (reader.onCallbackThread()) {
             throw new IllegalStateException(
-                    "called on the callback thread, which would wait for itself; use the asynchronous client there");
+                    "called on the callback thread, which would deadlock; use the asynchronous client there");
         }
         long limitNanos = Math.min(reader.requestTimeout().toNanos(), Long.MAX_VALUE - GRACE_NANOS) + GRACE_NANOS;
         try {
@@ -129,12 +129,12 @@ public sealed class BlockingReader permits BlockingGrove {
         } catch (TimeoutException e) {
             throw new GroveException(
                     Reason.OUTCOME_UNKNOWN,
-                    "no answer was delivered in time: a callback of this client still runs, or the process is stalled");
+                    "no response was delivered in time: a client callback is still running, or the process is stalled");
         } catch (ExecutionException e) {
             if (e.getCause() instanceof GroveException cause) {
                 throw cause.rethrown();
             }
-            throw new IllegalStateException("an operation failed in an unforeseen way", e.getCause());
+            throw new IllegalStateException("an operation failed unexpectedly", e.getCause());
         }
     }
 }

@@ -37,7 +37,7 @@ public final class BlockingScan implements Iterator<ScannedZnode>, AutoCloseable
                 page = next.iterator();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new IllegalStateException("interrupted while a scan waited", e);
+                throw new IllegalStateException("interrupted while waiting for a scan", e);
             }
         }
         return page.hasNext();

@@ -46,7 +46,7 @@ public record ClientConfig(
         members = List.copyOf(members);
         zone = ZoneName.of(zone);
         if (members.isEmpty()) {
-            throw new IllegalArgumentException("no member is named");
+            throw new IllegalArgumentException("no member address is given");
         }
         if (sessionTimeout.toMillis() < 100 || sessionTimeout.toDays() > 1) {
             throw new IllegalArgumentException("sessionTimeout " + sessionTimeout + " is not within 100 ms to 1 day");

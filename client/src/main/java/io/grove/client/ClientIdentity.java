@@ -34,7 +34,7 @@ public record ClientIdentity(
         labels = Map.copyOf(labels);
         credentials = List.copyOf(credentials);
         if (credentials.stream().anyMatch(credential -> credential.scheme().equals("jwt"))) {
-            throw new IllegalArgumentException("a token is given by ClientConfig.withToken");
+            throw new IllegalArgumentException("set a token with ClientConfig.withToken");
         }
         if (labels.size() > LABELS_MAX) {
             throw new IllegalArgumentException(labels.size() + " labels, at most " + LABELS_MAX + " are allowed");

@@ -24,7 +24,7 @@ public record ClientTls(
     /** Throws {@link IllegalArgumentException} for a certificate without a key, and for a key without a certificate. */
     public ClientTls {
         if ((certificate == null) != (key == null)) {
-            throw new IllegalArgumentException("a client's certificate and its key are given together or not at all");
+            throw new IllegalArgumentException("a client certificate and its key must be given together");
         }
     }
 

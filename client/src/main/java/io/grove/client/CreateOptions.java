@@ -32,14 +32,14 @@ public record CreateOptions(
      */
     public CreateOptions {
         if (mode.hasTtl() != ttl.isPresent()) {
-            throw new IllegalArgumentException(
-                    mode.hasTtl() ? mode + " needs a time to live" : mode + " has no time to live");
+            throw new IllegalArgumentException(mode.hasTtl() ? mode + " needs a TTL" : mode + " cannot have a TTL");
         }
         if (mode.isSequential() && ifExists != IfExists.FAIL) {
-            throw new IllegalArgumentException(mode + " never exists before, so it can't be " + ifExists);
+            throw new IllegalArgumentException(
+                    mode + " always creates a new znode, so it can't be combined with " + ifExists);
         }
         if (!mode.isSequential() && turn != null) {
-            throw new IllegalArgumentException(mode + " has no turn, because it is not sequential");
+            throw new IllegalArgumentException(mode + " cannot watch its turn, because it is not sequential");
         }
     }
 

@@ -33,11 +33,11 @@ public record Credential(String scheme, byte[] proof) {
         int secret = text.indexOf(UserSecret.PREFIX);
         boolean isBehindUser = text.startsWith("digest:") && text.lastIndexOf(':', secret) > colon;
         if (secret >= 0 && !isBehindUser && !text.startsWith("x-")) {
-            throw new IllegalArgumentException("the secret of a user is given as digest:NAME:SECRET");
+            throw new IllegalArgumentException("a user's secret must be given as digest:NAME:SECRET");
         }
         if (!text.startsWith("digest:") && !(text.startsWith("x-") && colon > 0)) {
             throw new IllegalArgumentException(
-                    "a credential is SCHEME:PROOF with the scheme digest or x-..., such as digest:user:password");
+                    "a credential must be SCHEME:PROOF with the scheme digest or x-..., such as digest:user:password");
         }
         return new Credential(
                 text.substring(0, colon), text.substring(colon + 1).getBytes(StandardCharsets.UTF_8));

@@ -24,7 +24,7 @@ public record Identity(String scheme, String id) {
     /** Throws {@link IllegalArgumentException} for an empty scheme and for one with a colon. */
     public Identity {
         if (scheme.isEmpty() || scheme.indexOf(':') >= 0) {
-            throw new IllegalArgumentException("'" + scheme + "' is no scheme");
+            throw new IllegalArgumentException("'" + scheme + "' is not a valid scheme");
         }
     }
 

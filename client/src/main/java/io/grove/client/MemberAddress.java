@@ -33,18 +33,18 @@ public record MemberAddress(String host, int port) {
         }
         String host = text.substring(0, colon);
         if (host.indexOf('/') >= 0) {
-            throw new IllegalArgumentException("'" + text + "' is not host:port: it is no URL");
+            throw new IllegalArgumentException("'" + text + "' is not host:port: URLs are not accepted");
         }
         if (host.startsWith("[") && host.endsWith("]")) {
             host = host.substring(1, host.length() - 1);
         } else if (host.indexOf(':') >= 0) {
             throw new IllegalArgumentException("'" + text
-                    + "' is not host:port: an IPv6 address stands in brackets, and commas separate addresses");
+                    + "' is not host:port: put an IPv6 address in brackets, and separate addresses with commas");
         }
         Matcher foreign = NO_HOST.matcher(host);
         if (foreign.find()) {
             throw new IllegalArgumentException(
-                    "'%s' is not host:port: no host has the character '%s' (U+%04X); commas separate addresses"
+                    "'%s' is not host:port: a host cannot contain '%s' (U+%04X); separate addresses with commas"
                             .formatted(text, foreign.group(), foreign.group().codePointAt(0)));
         }
         try {
@@ -63,7 +63,7 @@ public record MemberAddress(String host, int port) {
                 .map(part -> parse(part.strip()))
                 .toList();
         if (addresses.isEmpty()) {
-            throw new IllegalArgumentException("'" + text + "' names no address");
+            throw new IllegalArgumentException("'" + text + "' contains no address");
         }
         return addresses;
     }

@@ -31,6 +31,6 @@ public enum Permission {
                 return permission;
             }
         }
-        throw new IllegalArgumentException("'" + letter + "' is no permission; they are r, w, c, d and a");
+        throw new IllegalArgumentException("'" + letter + "' is not a permission; use r, w, c, d and a");
     }
 }

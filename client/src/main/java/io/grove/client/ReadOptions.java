@@ -30,7 +30,7 @@ public record ReadOptions(
             throw new IllegalArgumentException("atZxid " + atZxid.getAsLong() + " is negative");
         }
         if (atZxid.isPresent() && watch != null) {
-            throw new IllegalArgumentException("a read of a past state can't leave a watch");
+            throw new IllegalArgumentException("a read of a past state can't set a watch");
         }
     }
 

@@ -92,7 +92,7 @@ class ClientTlsTest {
     void saysThatTheMemberIsNotTrusted() throws Exception {
         start(certificates.serving(ClientAuth.NONE));
 
-        assertRefused(trusting("stranger-ca"), "shows a certificate that this client does not accept");
+        assertRefused(trusting("stranger-ca"), "presents a certificate that this client does not accept");
     }
 
     @Test
@@ -101,12 +101,12 @@ class ClientTlsTest {
         certificates.issueEnded("client", Instant.parse("2024-02-03T04:05:06Z"));
         start(certificates.serving(ClientAuth.NONE));
 
-        assertRefused(trusting("ca"), "shows a certificate that has expired: NotAfter: Sat Feb 03");
+        assertRefused(trusting("ca"), "presents an expired certificate: NotAfter: Sat Feb 03");
 
         members.close();
         certificates.issue("member", "127.0.0.1");
         start(certificates.serving(ClientAuth.REQUIRE));
-        assertRefused(showing("client"), "refuses the certificate that this client shows, as it has expired");
+        assertRefused(showing("client"), "rejects this client's certificate, which has expired");
     }
 
     @Test
@@ -121,7 +121,7 @@ class ClientTlsTest {
     void saysThatTheMemberSpeaksPlainText() throws Exception {
         start(InsecureServerCredentials.create());
 
-        assertRefused(trusting("ca"), "speaks plain text on this port, and this client was told to use TLS");
+        assertRefused(trusting("ca"), "uses plaintext on this port, but this client is configured for TLS");
     }
 
     @Test

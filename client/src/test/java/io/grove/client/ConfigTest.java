@@ -31,8 +31,8 @@ class ConfigTest {
     void namesWhatNoHostHas(String text) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> MemberAddress.parse(text))
-                .withMessageContaining("no host has the character")
-                .withMessageContaining("commas separate addresses");
+                .withMessageContaining("a host cannot contain")
+                .withMessageContaining("separate addresses with commas");
     }
 
     @Test

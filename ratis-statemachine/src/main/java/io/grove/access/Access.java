@@ -151,13 +151,14 @@ public final class Access {
     /** Why the policy refuses a permission at a path; null if it does not. */
     public @Nullable Denial ungranted(Permission permission, ZnodePath path) {
         if (isRevoked) {
-            return new Denial("the secret of the caller was removed", permission, false, path);
+            return new Denial("the caller's secret was removed", permission, false, path);
         }
         Node closed = closing(permission, path);
         return closed == null
                 ? frozen(permission, path, false)
                 : new Denial(
-                        closed.path() + " is closed, and no role of the caller grants " + permission + " at " + path,
+                        closed.path() + " is a closed path, and no role of the caller grants " + permission + " at "
+                                + path,
                         permission,
                         false,
                         closed.path());
@@ -209,7 +210,7 @@ public final class Access {
         // The denial does not name that path: the caller may have no right to list its ancestors.
         return !isGrantedBelow && hasClosedBelow(top, permission.bit())
                 ? new Denial(
-                        "a path below " + top + " is closed, and no role of the caller grants " + permission + " there",
+                        "a closed path is below " + top + ", and no role of the caller grants " + permission + " there",
                         permission,
                         false,
                         top)

@@ -23,7 +23,7 @@ public record Decision(boolean isAllowed, String reason) {
             return new Decision(true, "the superuser passes every check");
         }
         if (permission == Permission.DELETE && SystemPaths.contains(path)) {
-            return new Decision(true, "no right is missing, but " + path + " cannot be deleted");
+            return new Decision(true, "no permission is missing, but " + path + " cannot be deleted");
         }
         boolean isOfParent = (permission == Permission.CREATE || permission == Permission.DELETE) && !path.isRoot();
         ZnodePath listed = isOfParent ? path.parent() : path;
@@ -32,16 +32,16 @@ public record Decision(boolean isAllowed, String reason) {
             return new Decision(false, Denial.byList(permission, listed).text());
         }
         String list = znode == null
-                ? "there is no znode " + listed + " whose access control list could refuse it"
-                : "the access control list of " + listed + " allows " + permission;
+                ? "there is no znode " + listed + " whose ACL could deny it"
+                : "the ACL of " + listed + " allows " + permission;
         Denial later = access.ifReportedWereClosed().ungranted(permission, path);
         if (later != null) {
-            return new Decision(true, list + ", but no role grants it: closing " + later.path() + " will refuse it");
+            return new Decision(true, list + ", but no role grants it: closing " + later.path() + " will deny it");
         }
         String role = access.grantingRole(permission, path);
         String policy = role != null
                 ? "the role " + role + " grants " + permission
-                : path + (access.closedAbove(path) == null ? " is not closed" : " needs no grant");
+                : path + (access.closedAbove(path) == null ? " is not under a closed path" : " needs no grant");
         return new Decision(true, policy + ", and " + list);
     }
 
@@ -53,7 +53,8 @@ public record Decision(boolean isAllowed, String reason) {
         }
         String role = access.roleWith(duty);
         if (role == null && !access.isAdministrator(tree)) {
-            return new Decision(true, "no path is closed, and the list of " + SystemPaths.QUOTA + " allows ADMIN");
+            return new Decision(
+                    true, "there are no closed paths, and the ACL of " + SystemPaths.QUOTA + " allows ADMIN");
         }
         return new Decision(
                 true,

@@ -15,8 +15,7 @@ import io.grove.tree.ZnodePath;
 public record Denial(String text, Permission permission, boolean isByList, ZnodePath path) {
     /** The list of this znode does not give the permission. */
     public static Denial byList(Permission permission, ZnodePath path) {
-        return new Denial(
-                "the access control list of " + path + " does not allow " + permission, permission, true, path);
+        return new Denial("the ACL of " + path + " does not allow " + permission, permission, true, path);
     }
 
     /** The name under which a refusal reports {@link #path}. */

@@ -82,7 +82,7 @@ final class Editor {
         require(
                 !tenant.moveState().isAway(),
                 Kind.LIMIT,
-                tenant.whyFrozen() + ": see `grove tenant` with move, unfreeze and discard");
+                tenant.whyFrozen() + ": see `grove tenant move`, `unfreeze` and `discard`");
     }
 
     /** After all edits, each tenant has the role of its owners and a root of its own, which is not open. */
@@ -98,7 +98,7 @@ final class Editor {
             require(
                     paths.containsKey(tenant.root()),
                     Kind.LIMIT,
-                    tenant.root() + " is the root of the tenant " + tenant.name() + ", and must not be open");
+                    tenant.root() + " is the root of the tenant " + tenant.name() + ", so it cannot be an open path");
         }
         for (Tenant tenant : byRoot.values()) {
             for (ZnodePath above = tenant.root().parent(); !above.isRoot(); above = above.parent()) {
@@ -119,7 +119,7 @@ final class Editor {
 
     private boolean applyToUsers(AccessEdit edit) throws EditRefusedException {
         if (edit instanceof AccessEdit.AddUser add) {
-            require(!users.containsKey(add.user()), Kind.EXISTS, "the user " + add.user() + " exists");
+            require(!users.containsKey(add.user()), Kind.EXISTS, "the user " + add.user() + " already exists");
             if (removed.contains(new Identity(Identity.USER, add.user()))) {
                 unbindRemoved();
             }
@@ -146,7 +146,7 @@ final class Editor {
         require(
                 secrets.stream().noneMatch(other -> other.id().equals(secret.id())),
                 Kind.EXISTS,
-                "the user " + user + " has a secret " + secret.id());
+                "the user " + user + " already has the secret " + secret.id());
         require(
                 secrets.size() < Secret.PER_USER_MAX,
                 Kind.LIMIT,
@@ -174,7 +174,7 @@ final class Editor {
             require(
                     role.members().containsKey(unbind.member()),
                     Kind.MISSING,
-                    unbind.member().masked() + " is no member of the role " + unbind.role());
+                    unbind.member().masked() + " is not a member of the role " + unbind.role());
             roles = roles.plus(unbind.role(), role.withMembers(role.members().minus(unbind.member())));
         } else if (edit instanceof AccessEdit.SetDuties set) {
             Role role = role(set.role());

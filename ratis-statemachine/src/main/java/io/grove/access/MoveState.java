@@ -29,7 +29,7 @@ public record MoveState(Phase phase, long mark, String destination, long leaseMs
     /** Refuses negative numbers with {@link IllegalArgumentException}. */
     public MoveState {
         if (mark < 0 || leaseMs < 0) {
-            throw new IllegalArgumentException("a number of the move of a tenant is negative");
+            throw new IllegalArgumentException("a tenant move has a negative number");
         }
     }
 

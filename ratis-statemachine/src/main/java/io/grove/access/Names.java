@@ -16,7 +16,7 @@ final class Names {
         refuseSecret(name);
         if (!Identity.isName(name)) {
             throw new IllegalArgumentException(
-                    "the name of a " + what + " must have 1 to 63 letters, digits, '.', '-' and '_'");
+                    "a " + what + " name must have 1 to 63 letters, digits, '.', '-' and '_'");
         }
     }
 

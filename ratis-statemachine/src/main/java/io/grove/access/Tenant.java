@@ -40,10 +40,10 @@ public record Tenant(
         /** Refuses negative limits, and a burst without a rate, with {@link IllegalArgumentException}. */
         public Limits {
             if ((bytes | znodes | sessions | watches | requestsPerSecond | burst) < 0) {
-                throw new IllegalArgumentException("a limit of a tenant is negative");
+                throw new IllegalArgumentException("a tenant limit is negative");
             }
             if (burst > 0 && requestsPerSecond == 0) {
-                throw new IllegalArgumentException("a burst needs a limit on requests a second");
+                throw new IllegalArgumentException("a burst needs a rate limit");
             }
         }
 
@@ -57,7 +57,7 @@ public record Tenant(
     public Tenant {
         checkName(name);
         if (root.isRoot() || root.isWithin(SystemPaths.ZOOKEEPER)) {
-            throw new IllegalArgumentException(root + " belongs to the ensemble, and can't be the root of a tenant");
+            throw new IllegalArgumentException(root + " is a system path, and can't be the root of a tenant");
         }
         if (root.depth() > ROOT_DEPTH_MAX) {
             throw new IllegalArgumentException("the root of a tenant may have at most " + ROOT_DEPTH_MAX + " levels");
@@ -91,7 +91,7 @@ public record Tenant(
                     case LEFT -> " has left this ensemble, and is no longer served here";
                     case MOVED -> " has left this ensemble, and is served by another one";
                     case ARRIVING -> " is incomplete here, because it is being restored or discarded";
-                    case NONE, SETTLED -> " is frozen for its move to another ensemble, and takes no writes";
+                    case NONE, SETTLED -> " is frozen for its move to another ensemble, and rejects writes";
                 };
     }
 

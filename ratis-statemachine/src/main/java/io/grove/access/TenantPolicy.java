@@ -81,7 +81,7 @@ public record TenantPolicy(AccessTable table, Tenant tenant) {
             granted.addAll(reaches ? members : List.of());
             if (!tenant.confines(role.getValue())
                     && (moves(role) || reaches || members.stream().anyMatch(part::names))) {
-                omissions.add("The role " + role.getKey() + " gives rights outside of " + tenant.root()
+                omissions.add("The role " + role.getKey() + " grants permissions outside of " + tenant.root()
                         + (moves(role) ? ", which are left out." : ", and is left out.") + " Its members: "
                         + members.stream().map(Identity::masked).toList() + ".");
             }

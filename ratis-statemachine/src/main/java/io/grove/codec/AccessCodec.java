@@ -72,7 +72,7 @@ final class AccessCodec {
         }
         Acl acl = acl(message);
         if (!hasMessage(acl)) {
-            throw new FormatException("an open access control list is written as none");
+            throw new FormatException("an open ACL is written as none");
         }
         return acl;
     }
@@ -92,7 +92,7 @@ final class AccessCodec {
         try {
             return new AclEntry(identity(entry.getIdentity()), entry.getPermissions());
         } catch (IllegalArgumentException e) {
-            throw new FormatException("bad entry of an access control list: " + e.getMessage(), e);
+            throw new FormatException("bad entry of an ACL: " + e.getMessage(), e);
         }
     }
 

@@ -58,7 +58,8 @@ final class SessionCodec {
         for (LabelEntry entry : entries) {
             Strict.refuseUnknownFields(entry);
             if (!labels.isEmpty() && labels.lastKey().compareTo(entry.getName()) >= 0) {
-                throw new FormatException("label '" + entry.getName() + "' stands after '" + labels.lastKey() + "'");
+                throw new FormatException(
+                        "label '" + entry.getName() + "' is out of order, after '" + labels.lastKey() + "'");
             }
             labels.put(entry.getName(), entry.getValue());
         }

@@ -23,7 +23,7 @@ public final class FeatureLevel {
 
     /** The message for a program that knows levels up to {@code known} and finds a higher one. */
     public static String tooHigh(int level, int known) {
-        return "the ensemble has feature level " + level + ", this program knows levels up to " + known
+        return "the ensemble has feature level " + level + ", but this version supports levels only up to " + known
                 + ": it is too old for this data; start a newer version";
     }
 

@@ -14,7 +14,7 @@ public record MoveProgress(long run, long step, long sourceZxid, boolean isFinis
 
     /** Why the ensemble refuses clients while {@link #isRunning}. */
     public static final String RUNNING =
-            "the ensemble is receiving the data of a ZooKeeper, and serves when `grove move` has finished";
+            "the ensemble is receiving data from ZooKeeper, and serves clients when `grove move` has finished";
 
     /** Whether a move has begun and not ended, so that the ensemble serves no client. */
     public boolean isRunning() {

@@ -55,10 +55,10 @@ public final class StateFull {
         }
         String limit = failure.path().substring(PREFIX.length());
         return Explanation.of(
-                        "the ensemble is full: this request would grow its state beyond " + SETTING + ", which is "
+                        "the ensemble is full: this request would grow the state beyond " + SETTING + ", which is "
                                 + limit
-                                + " bytes, or its tenant beyond its share of them. Delete znodes, or"
-                                + " give every member more memory")
+                                + " bytes, or its tenant beyond its share of that limit. Delete znodes, or give every"
+                                + " member more memory")
                 .with(SETTING_FACT, SETTING)
                 .with("limit", limit);
     }

@@ -89,7 +89,7 @@ public final class CommandFile implements Closeable {
             Order order = new Order(after, last, sink);
             boolean isWanted = HistoryReader.read(parts, order);
             if (isWanted && (order.marks != 2 || parts.read() >= 0)) {
-                throw new FormatException("it does not end with its second mark");
+                throw new FormatException("its end mark is missing");
             }
             return isWanted;
         } catch (HistoryException gap) {
@@ -101,11 +101,11 @@ public final class CommandFile implements Closeable {
         byte[] magic = in.readNBytes(MAGIC.length);
         byte[] number = in.readNBytes(Integer.BYTES);
         if (!Arrays.equals(magic, MAGIC) || number.length < Integer.BYTES) {
-            throw new FormatException("it is not a file of commands, or it is cut off");
+            throw new FormatException("it is not a history command file, or it is truncated");
         }
         int version = ByteBuffer.wrap(number).getInt();
         if (version != VERSION) {
-            String message = "it has the format version " + version + ", and this program knows " + VERSION;
+            String message = "it has format version " + version + ", and this version of Grove supports " + VERSION;
             throw version > VERSION ? new NewerVersionException(message) : new FormatException(message);
         }
         return new ChunkInputStream(in);
@@ -113,7 +113,7 @@ public final class CommandFile implements Closeable {
 
     private static UUID label(ChunkInputStream chunks, int firstByte) throws FormatException {
         return chunks.ensemble()
-                .orElseThrow(() -> new FormatException(firstByte < 0 ? "it is cut off" : "it names no ensemble"));
+                .orElseThrow(() -> new FormatException(firstByte < 0 ? "it is truncated" : "it names no ensemble"));
     }
 
     /** Passes on the parts that are in their places. */
@@ -150,7 +150,7 @@ public final class CommandFile implements Closeable {
 
         private static void require(boolean isInPlace, long index) throws FormatException {
             if (!isInPlace) {
-                throw new FormatException("it was renamed or swapped: log entry " + index + " does not fit its name");
+                throw new FormatException("it was renamed or swapped: log entry " + index + " does not match its name");
             }
         }
     }

@@ -30,7 +30,7 @@ public final class HistoryReader {
         try {
             return new HistoryReader(in).parts(sink);
         } catch (EOFException e) {
-            throw new FormatException("the history is cut off", e);
+            throw new FormatException("the history is truncated", e);
         }
     }
 

@@ -178,8 +178,8 @@ public final class Replay implements HistorySink {
 
     private void require(Mark mark) throws FormatException {
         if (!Mark.of(mark.index(), state).equals(mark)) {
-            throw new FormatException("the history does not lead to the digest of " + mark
-                    + ": a file before that is damaged, or of another ensemble");
+            throw new FormatException("replaying the history does not produce the digest of " + mark
+                    + ": an earlier file is damaged, or belongs to another ensemble");
         }
     }
 }

@@ -56,7 +56,7 @@ public final class StateAt implements Replay.Listener {
      */
     public Found found() throws IOException {
         if (found == null) {
-            throw new HistoryException("the history has no digest that proves the state at " + moment, null);
+            throw new HistoryException("the history has no digest to verify the state at " + moment, null);
         }
         if (moment.zxid() != Long.MAX_VALUE && found.provenBy().zxid() < moment.zxid()) {
             throw new HistoryException("there is no " + moment + ": the history ends at " + found.provenBy(), null);

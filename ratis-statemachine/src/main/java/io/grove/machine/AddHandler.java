@@ -62,7 +62,7 @@ final class AddHandler implements Handler<Command.Add> {
         }
         OptionalLong number = number(znode.data());
         if (number.isEmpty()) {
-            return refused(draft, path, "the data of " + path + " is not a whole number of 64 bits in decimal digits");
+            return refused(draft, path, "the data of " + path + " is not a 64-bit decimal integer");
         }
         long sum;
         try {

@@ -52,7 +52,7 @@ final class ChangeAccessHandler implements Handler<Command.ChangeAccess> {
         if (expected != before.version()) {
             return new Refusal(
                     ErrorCode.BAD_VERSION,
-                    Explanation.of("the version of the policy is " + before.version() + ", not " + expected)
+                    Explanation.of("the policy version is " + before.version() + ", not " + expected)
                             .with("actual", before.version())
                             .with("expected", expected));
         }
@@ -77,14 +77,14 @@ final class ChangeAccessHandler implements Handler<Command.ChangeAccess> {
         if (after.size() > AccessTable.SIZE_MAX) {
             return Refusal.limited(
                     ErrorCode.TOO_LARGE,
-                    "the policy would have " + after.size() + " bytes, allowed are " + AccessTable.SIZE_MAX,
+                    "the policy would have " + after.size() + " bytes; the limit is " + AccessTable.SIZE_MAX,
                     after.size(),
                     AccessTable.SIZE_MAX);
         }
         if (after.networks() > AccessTable.NETWORKS_MAX) {
             return Refusal.limited(
                     ErrorCode.TOO_LARGE,
-                    "the roles would name " + after.networks() + " networks, allowed are " + AccessTable.NETWORKS_MAX,
+                    "the roles would name " + after.networks() + " networks; the limit is " + AccessTable.NETWORKS_MAX,
                     after.networks(),
                     AccessTable.NETWORKS_MAX);
         }

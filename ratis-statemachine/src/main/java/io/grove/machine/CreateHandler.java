@@ -127,15 +127,13 @@ final class CreateHandler implements Handler<Command.Create> {
             if (hasWrongTtl(create)) {
                 return Refusal.of(
                         ErrorCode.BAD_ARGUMENTS,
-                        "a znode of the kind " + create.mode() + " can't have a time to live of " + create.ttlMs()
-                                + " ms");
+                        "a znode of kind " + create.mode() + " can't have a TTL of " + create.ttlMs() + " ms");
             }
             if (create.mode().isEphemeral() && create.first().sequence() > 0) {
-                return Refusal.of(
-                        ErrorCode.BAD_ARGUMENTS, "an ephemeral has no children, and so no first sequence number");
+                return Refusal.of(ErrorCode.BAD_ARGUMENTS, "an ephemeral znode cannot have a first sequence number");
             }
             return create.mode().isSequential() && create.ifExists() != IfExists.FAIL
-                    ? Refusal.of(ErrorCode.BAD_ARGUMENTS, "a sequential znode is always new: it can't exist before")
+                    ? Refusal.of(ErrorCode.BAD_ARGUMENTS, "a sequential znode cannot already exist")
                     : null;
         }
 
@@ -158,7 +156,7 @@ final class CreateHandler implements Handler<Command.Create> {
                     }
                     if (draft.isOneParentTooMany(ancestor)) {
                         return Refusal.of(
-                                ErrorCode.TOO_LARGE, "too many missing parents, or too deep ones: " + ancestor);
+                                ErrorCode.TOO_LARGE, "the missing parents are too many or too deep: " + ancestor);
                     }
                     draft.create(ancestor, above, kind, SessionId.NONE, 0, acl, null, FirstNumbers.NONE);
                 }
@@ -201,7 +199,7 @@ final class CreateHandler implements Handler<Command.Create> {
             }
             if (parent.kind() == NodeKind.EPHEMERAL) {
                 return Refusal.of(
-                        ErrorCode.NO_CHILDREN_FOR_EPHEMERALS, path.parent() + " is ephemeral and can have no children");
+                        ErrorCode.NO_CHILDREN_FOR_EPHEMERALS, path.parent() + " is ephemeral and cannot have children");
             }
             return QuotaCheck.refusalOfNew(draft, path, data);
         }
@@ -216,7 +214,7 @@ final class CreateHandler implements Handler<Command.Create> {
             long owned = draft.sessions().ephemeralCount(owner);
             return Refusal.limited(
                     ErrorCode.QUOTA_EXCEEDED,
-                    "the session owns " + owned + " ephemerals, and may own " + limit,
+                    "the session owns " + owned + " ephemerals, and the limit is " + limit,
                     owned,
                     limit);
         }

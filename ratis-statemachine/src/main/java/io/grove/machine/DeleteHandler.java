@@ -52,7 +52,7 @@ final class DeleteHandler implements Handler<Command.Delete> {
     /** The reason why the znode may not be deleted, regardless of its children; null if it may. */
     static @Nullable Refusal refusal(Draft draft, ZnodePath path, Expected expected) {
         if (SystemPaths.contains(path)) {
-            return Refusal.of(ErrorCode.BAD_ARGUMENTS, path + " is part of every ensemble and can't be deleted");
+            return Refusal.of(ErrorCode.BAD_ARGUMENTS, path + " is a system znode and can't be deleted");
         }
         Znode parent = draft.find(path.parent());
         if (parent == null) {

@@ -47,8 +47,8 @@ final class DeleteTreeHandler implements Handler<Command.DeleteTree> {
             long count = 1 + znode.descendants();
             return Refusal.limited(
                             ErrorCode.NOT_EMPTY,
-                            top + " and all below it are " + count + " znodes, and this request deletes "
-                                    + delete.limit() + " at most",
+                            "the subtree of " + top + " has " + count + " znodes, and this request deletes at most "
+                                    + delete.limit(),
                             count,
                             delete.limit())
                     .at(draft, top);

@@ -93,12 +93,12 @@ final class MoveHandler implements Handler<Command.Move> {
             return Refusal.of(ErrorCode.BAD_ARGUMENTS, "the zxid of the step is too large, or it lacks its digest");
         }
         if (from.isFinished()) {
-            return Refusal.of(ErrorCode.NOT_EMPTY, "a move into this ensemble has finished already");
+            return Refusal.of(ErrorCode.NOT_EMPTY, "a move into this ensemble has already finished");
         }
         if (to.step() > 1) {
             return from.run() == to.run() && from.step() == to.step() - 1
                     ? null
-                    : Refusal.of(ErrorCode.BAD_VERSION, "another `grove move` has begun with this ensemble");
+                    : Refusal.of(ErrorCode.BAD_VERSION, "another `grove move` into this ensemble has started");
         }
         long znodes = state.tree().znodeCount() - SystemPaths.all().size();
         int sessions = state.sessions().clientCount();

@@ -78,10 +78,10 @@ final class MovedContent {
         Znode old = tree.find(path);
         Znode parent = path.isRoot() ? null : tree.find(path.parent());
         require(path.isRoot() || (parent != null && parent.kind() != NodeKind.EPHEMERAL), path, "has no parent");
-        require(!path.equals(SystemPaths.CONFIG), path, "is the ensemble's own");
+        require(!path.equals(SystemPaths.CONFIG), path, "is a system znode");
         require(!SystemPaths.contains(path) || stat.kind() == NodeKind.PERSISTENT, path, "has to be persistent");
-        require(stat.mtimeMs() <= timeMsMax, path, "is from the future: do the clocks of the machines agree?");
-        require(isInRange(stat), path, "has impossible numbers");
+        require(stat.mtimeMs() <= timeMsMax, path, "has a future timestamp: are the clocks synchronized?");
+        require(isInRange(stat), path, "has invalid version or sequence numbers");
         require(stat.ephemeralOwner().isNone() || isMoved(stat.ephemeralOwner()), path, "has no session");
         timeMs = Math.max(timeMs, stat.mtimeMs());
         tree = tree.place(path, Znode.restored(stat, put.createCount(), acl(put, old), put.data()));
@@ -149,7 +149,7 @@ final class MovedContent {
     private void open(MoveEdit.PutSession put) {
         SessionId id = put.id();
         require(!id.isNone() && sessions.find(id) == null, id, "is in use");
-        require(put.timeoutMs() > 0 && put.timeoutMs() <= Integer.MAX_VALUE, id, "has an impossible timeout");
+        require(put.timeoutMs() > 0 && put.timeoutMs() <= Integer.MAX_VALUE, id, "has an invalid timeout");
         Session session = Session.opened(id, put.terms());
         sessions = sessions.with(session);
         footprint = footprint.plus(session, 1);

@@ -48,8 +48,8 @@ final class OwnerChanges {
                         ErrorCode.NO_AUTH,
                         Explanation.of("'" + edit.text() + "' needs ADMIN on " + SystemPaths.ZOOKEEPER
                                         + ": an owner of the tenant " + named.name()
-                                        + " manages the roles whose names begin with '"
-                                        + named.rolePrefix() + "' and that give nothing outside of " + named.root())
+                                        + " can manage only roles whose names begin with '" + named.rolePrefix()
+                                        + "' and that grant nothing outside of " + named.root())
                                 .with("edit", i));
             }
         }

@@ -104,8 +104,8 @@ record ReadHandler<C extends Command.OfPath>(
         return read > BYTES_MAX
                 ? Refusal.limited(
                                 ErrorCode.TOO_LARGE,
-                                "what the reads of this commit answer has " + read + " bytes up to " + path
-                                        + ", allowed are " + BYTES_MAX,
+                                "the reads of this commit return " + read + " bytes up to " + path + "; the limit is "
+                                        + BYTES_MAX,
                                 read,
                                 BYTES_MAX)
                         .at(draft, path)

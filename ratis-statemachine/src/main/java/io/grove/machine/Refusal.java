@@ -68,9 +68,7 @@ record Refusal(ErrorCode code, Explanation explanation) {
         int size = acl.entries().size();
         int sizeMax = AclSchemes.entriesMax(draft.hasAccessLevel());
         if (size == 0 || size > sizeMax) {
-            return of(
-                    ErrorCode.INVALID_ACL,
-                    "the access control list has " + size + " entries, allowed are 1 to " + sizeMax);
+            return of(ErrorCode.INVALID_ACL, "the ACL has " + size + " entries; it must have 1 to " + sizeMax);
         }
         for (AclEntry entry : acl.entries()) {
             Acl single = new Acl(List.of(entry));
@@ -83,10 +81,9 @@ record Refusal(ErrorCode code, Explanation explanation) {
                 }
                 return of(
                         ErrorCode.INVALID_ACL,
-                        "the access control list has the entry '"
-                                + entry.identity().scheme() + ":"
+                        "the ACL has the entry '" + entry.identity().scheme() + ":"
                                 + entry.identity().id()
-                                + "', whose scheme or id is not valid, or for which the caller has proven no identity");
+                                + "', whose scheme or id is not valid, or which needs an authenticated caller");
             }
         }
         return of(ErrorCode.INVALID_ACL);

@@ -17,7 +17,7 @@ final class Safeguards {
             return Refusal.of(
                     ErrorCode.BAD_ARGUMENTS,
                     "the caller would lose ADMIN on " + SystemPaths.ZOOKEEPER
-                            + ", and could not undo this change: let another administrator make it, or use your other"
+                            + ", and could not undo this change: have another administrator make it, or use your other"
                             + " secret");
         }
         // Only a list or a role that includes every address has both ends of the range.
@@ -26,9 +26,8 @@ final class Safeguards {
         return isEveryone && draft.policy().hasClosedPaths()
                 ? Refusal.of(
                         ErrorCode.BAD_ARGUMENTS,
-                        "a path would be closed while everyone has ADMIN on " + SystemPaths.ZOOKEEPER
-                                + " and could open it again: restrict that first, by `grove acl set "
-                                + SystemPaths.ZOOKEEPER + "`")
+                        "a closed path protects nothing while everyone has ADMIN on " + SystemPaths.ZOOKEEPER
+                                + ": restrict administration first, with `grove acl set " + SystemPaths.ZOOKEEPER + "`")
                 : null;
     }
 

@@ -92,7 +92,7 @@ final class TenantHandler implements Handler<Command.JoinTenant> {
                 ErrorCode.QUOTA_EXCEEDED,
                 "the tenant " + tenant.name() + " may have " + limit + " " + unit + ", of which " + used
                         + " are used, and this needs " + (after - used)
-                        + " more: try again when some are free, or the limit is raised",
+                        + " more: try again when usage has dropped or the limit is raised",
                 used,
                 limit);
         return new Refusal(

@@ -60,7 +60,7 @@ final class TenantMoveHandler implements Handler<Command.MoveTenant> {
     @Override
     public Result apply(Draft draft, Command.MoveTenant move) {
         if (!draft.access().isAdministrator(draft.tree())) {
-            return refused(draft, ErrorCode.NO_AUTH, "the move of a tenant needs ADMIN on " + SystemPaths.ZOOKEEPER);
+            return refused(draft, ErrorCode.NO_AUTH, "moving a tenant needs ADMIN on " + SystemPaths.ZOOKEEPER);
         }
         Tenant tenant = draft.policy().tenants().get(move.tenant());
         if (move.step() == TenantStep.CHECK || move.step() == TenantStep.BEGIN) {
@@ -143,7 +143,7 @@ final class TenantMoveHandler implements Handler<Command.MoveTenant> {
         }
         Tenant tenant = part.tenants().get(move.tenant());
         if (tenant == null || part.tenants().size() > 1) {
-            return refused(draft, ErrorCode.BAD_ARGUMENTS, "the policy is not that of the tenant " + move.tenant());
+            return refused(draft, ErrorCode.BAD_ARGUMENTS, "the policy does not belong to the tenant " + move.tenant());
         }
         if (move.number() > Math.max(SOURCE_ZXID_MAX, draft.zxid() - 1)) {
             return refused(draft, ErrorCode.BAD_ARGUMENTS, "the zxid of the source is above " + SOURCE_ZXID_MAX);
@@ -189,7 +189,7 @@ final class TenantMoveHandler implements Handler<Command.MoveTenant> {
                 } else if (edit instanceof MoveEdit.PutQuota put && put.path().isWithin(tenant.root())) {
                     draft.setQuota(put.path(), put.quota());
                 } else {
-                    throw new IllegalArgumentException("an edit is no znode or quota within " + tenant.root());
+                    throw new IllegalArgumentException("an edit is not a znode or quota within " + tenant.root());
                 }
             }
             return new Result.Accepted();
@@ -213,12 +213,13 @@ final class TenantMoveHandler implements Handler<Command.MoveTenant> {
                 || counter > 2 * FirstNumbers.MAX
                 || stat.czxid() < 0
                 || stat.ctimeMs() < 0) {
-            throw new IllegalArgumentException(path + " is an ephemeral, or has impossible numbers");
+            throw new IllegalArgumentException(path + " is ephemeral, or has invalid version or sequence numbers");
         }
         if (stat.mtimeMs() > draft.timeMs()) {
             // The time of the log must not follow it: the znodes of other clients would expire early.
-            throw new IllegalArgumentException(path + " was written " + (stat.mtimeMs() - draft.timeMs())
-                    + " ms after the present time of the destination: correct the clocks, or repeat the command then");
+            throw new IllegalArgumentException(path + " has a timestamp " + (stat.mtimeMs() - draft.timeMs())
+                    + " ms ahead of the destination's clock: correct the clocks, or repeat the command after"
+                    + " that time");
         }
         Acl above = draft.existing(path.parent()).acl();
         draft.place(

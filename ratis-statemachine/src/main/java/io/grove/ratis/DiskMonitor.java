@@ -135,8 +135,8 @@ final class DiskMonitor implements AutoCloseable {
             }
         } else if (leads && forMs >= 2 * settings.stallMaxMs()) {
             failStop.stop(
-                    "the disk of data folder " + folder + " has stalled for " + forMs
-                            + " ms, and leadership could not be handed over",
+                    "the disk of data directory " + folder + " has stalled for " + forMs
+                            + " ms, and leadership could not be transferred",
                     null);
         }
     }

@@ -69,7 +69,7 @@ final class DiskProbe {
                 LOG.warn("event=disk_not_probed reason=\"too many open files and connections\"", e);
                 return;
             }
-            failStop.stop("data folder " + folder + " cannot be written: the disk is full, read-only or broken", e);
+            failStop.stop("data directory " + folder + " cannot be written: the disk is full, read-only or broken", e);
         } catch (RuntimeException | Error e) {
             LOG.error("event=disk_not_probed", e);
         } finally {
@@ -112,7 +112,7 @@ final class DiskProbe {
         boolean isLow = freeBytes < settings.freeBytesMin();
         if (freeBytes < settings.freeBytesMin() / END_FRACTION) {
             member.handOver();
-            failStop.stop("disk full: data folder " + folder + " has " + (freeBytes >> 20) + " MiB free", null);
+            failStop.stop("disk full: data directory " + folder + " has " + (freeBytes >> 20) + " MiB free", null);
         } else if (isLow && !isSpaceReported) {
             LOG.warn(
                     "event=disk_nearly_full folder={} free_mib={} min_mib={}",

@@ -142,13 +142,13 @@ final class FolderReader {
             try (FileChannel file = FileChannel.open(lock, StandardOpenOption.READ)) {
                 if (!isFree(file)) {
                     throw new FolderRefusedException(
-                            Reason.FOLDER_IN_USE, "data folder " + folder + " is in use: stop its member first");
+                            Reason.FOLDER_IN_USE, "data directory " + folder + " is in use: stop its member first");
                 }
                 return work.run(new FolderReader(folder));
             }
         } catch (IOException e) {
             throw new FolderRefusedException(
-                    Reason.UNREADABLE, "data folder " + folder + " cannot be read: " + FileFault.text(e));
+                    Reason.UNREADABLE, "data directory " + folder + " cannot be read: " + FileFault.text(e));
         }
     }
 
@@ -168,7 +168,7 @@ final class FolderReader {
         if (state.zxid() == 0) {
             throw new FolderRefusedException(
                     Reason.NO_DATA,
-                    "data folder " + folder + " holds nothing that can be used: "
+                    "data directory " + folder + " contains no usable data: "
                             + (damage.isEmpty() ? "nothing was ever written to it" : String.join("; ", damage)));
         }
         return new StoppedMember(
@@ -193,9 +193,9 @@ final class FolderReader {
                 .orElseThrow(() -> new FolderRefusedException(
                         Reason.NO_MEMBER,
                         groups.isEmpty()
-                                ? folder + " is not the data folder of a member: there is no log in it"
-                                : "data folder " + folder + " holds several logs, and no file " + MemberMarker.FILE
-                                        + " that says which is the member's"));
+                                ? folder + " is not a member's data directory: it contains no log"
+                                : "data directory " + folder + " contains several logs, and no file "
+                                        + MemberMarker.FILE + " to identify the member's log"));
     }
 
     private boolean isNamed(Path group) {
@@ -241,7 +241,8 @@ final class FolderReader {
             }
         }
         if (index < memory.committedIndex()) {
-            damage.add("the log ends at entry " + index + ", but this member had all up to " + memory.committedIndex());
+            damage.add("the log ends at entry " + index + ", but this member had committed entries up to "
+                    + memory.committedIndex());
             return false;
         }
         return true;
@@ -285,13 +286,13 @@ final class FolderReader {
             remarks.add("this member was removed from its ensemble, which continued without it");
         }
         if (marker.filter(own -> own.state() == MemberMarker.State.JOINING).isPresent()) {
-            remarks.add("this member was not added to its ensemble yet");
+            remarks.add("this member has not been added to its ensemble yet");
         }
         if (marker.filter(own -> own.state() == MemberMarker.State.OUTDATED).isPresent()) {
-            remarks.add("this folder is an old copy: its member has acknowledged more since");
+            remarks.add("this directory is an outdated copy: the member has acknowledged later entries");
         }
         if (Quarantine.isOn(folder)) {
-            remarks.add("the state of this member was found to differ from the others'");
+            remarks.add("this member's state diverged from the other members'");
         }
         return remarks;
     }

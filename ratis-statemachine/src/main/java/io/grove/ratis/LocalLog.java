@@ -27,7 +27,7 @@ interface LocalLog {
     /** The log before its start and after its end. */
     LocalLog STOPPED = new LocalLog() {};
 
-    String NOT_RUNNING = "this member does not run";
+    String NOT_RUNNING = "this member is not running";
 
     default CompletableFuture<Void> propose(Batch batch) {
         return CompletableFuture.failedFuture(new ProposalException(ProposalException.Reason.CLOSED, NOT_RUNNING));

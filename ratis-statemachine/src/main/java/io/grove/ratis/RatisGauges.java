@@ -32,10 +32,10 @@ final class RatisGauges implements AutoCloseable {
         showRole(division);
         showLog(division);
         showSnapshots(snapshots);
-        gauge("grove.raft.proposals.pending", "Proposals in flight at this member", log, RatisLog::pendingCount);
+        gauge("grove.raft.proposals.pending", "Proposals in flight on this member", log, RatisLog::pendingCount);
         showDisk(disk);
-        gauge("grove.raft.peer.resets", "Reconnections to silent members", watchdog, Watchdog::resetCount);
-        counter("grove.raft.peer.reconnections", "Reconnections to silent members", watchdog, Watchdog::resetCount);
+        gauge("grove.raft.peer.resets", "Peer reconnections", watchdog, Watchdog::resetCount);
+        counter("grove.raft.peer.reconnections", "Peer reconnections", watchdog, Watchdog::resetCount);
     }
 
     private void showRole(RaftServer.Division division) {
@@ -60,17 +60,17 @@ final class RatisGauges implements AutoCloseable {
                 d -> d.getRaftLog().getNextIndex() - 1);
         gauge(
                 "grove.raft.log.flushed.index",
-                "Index up to which the log is forced to disk",
+                "Highest log index synced to disk",
                 division,
                 d -> d.getRaftLog().getFlushIndex());
         gauge(
                 "grove.raft.commit.index",
-                "Index up to which the log is known as committed",
+                "Highest log index known to be committed",
                 division,
                 d -> d.getRaftLog().getLastCommittedIndex());
         gauge(
                 "grove.raft.applied.index",
-                "Index up to which the log is applied",
+                "Highest log index applied",
                 division,
                 d -> d.getInfo().getLastAppliedIndex());
     }
@@ -83,12 +83,12 @@ final class RatisGauges implements AutoCloseable {
                 RatisSnapshots::latestIndex);
         gauge(
                 "grove.raft.snapshot.bytes",
-                "Size of the snapshot this member wrote last",
+                "Size of the last snapshot that this member wrote",
                 snapshots,
                 RatisSnapshots::lastBytes);
         gauge(
                 "grove.raft.snapshot.write.seconds",
-                "Time the last snapshot took to write",
+                "Time taken to write the last snapshot",
                 snapshots,
                 s -> s.lastWriteMs() / 1_000.0);
         registered.add(FunctionTimer.builder(
@@ -112,20 +112,16 @@ final class RatisGauges implements AutoCloseable {
     }
 
     private void showDisk(DiskMonitor disk) {
-        gauge("grove.disk.free.bytes", "Free space of the data folder", disk, DiskMonitor::freeBytes);
-        gauge("grove.disk.stalls", "Times a write to the data folder took too long", disk, DiskMonitor::stalls);
-        counter("grove.disk.writes.stalled", "Writes to the data folder that took too long", disk, DiskMonitor::stalls);
-        gauge(
-                "grove.disk.stalled.seconds",
-                "For how long a write has not returned, once that is too long",
-                disk,
-                d -> d.stalledMs() / 1_000.0);
+        gauge("grove.disk.free.bytes", "Free space in the data directory", disk, DiskMonitor::freeBytes);
+        gauge("grove.disk.stalls", "Writes to the data directory that stalled", disk, DiskMonitor::stalls);
+        counter("grove.disk.writes.stalled", "Writes to the data directory that stalled", disk, DiskMonitor::stalls);
+        gauge("grove.disk.stalled.seconds", "Duration of the current disk stall", disk, d -> d.stalledMs() / 1_000.0);
     }
 
     void showHistory(HistoryKeeper history, LongSupplier clock) {
         gauge(
                 "grove.history.reach.seconds",
-                "Age of the oldest state from which the history has no gap",
+                "Age of the oldest state from which the history is complete",
                 history,
                 h -> h.reach()
                         .map(reach -> Math.max(0, clock.getAsLong() - reach.timeMs()) / 1_000.0)
@@ -137,7 +133,7 @@ final class RatisGauges implements AutoCloseable {
                 h -> h.reach().map(KeptHistory.Reach::bytes).orElse(0L));
         counter(
                 "grove.history.failures",
-                "Times that files of the history could not be kept or deleted",
+                "Failures to retain or delete history files",
                 history,
                 HistoryKeeper::failures);
     }

@@ -91,7 +91,7 @@ final class RatisLog {
      */
     void refusePending() {
         pending.forEach((id, outcome) -> outcome.completeExceptionally(
-                new ProposalException(Reason.NOT_LEADER, "this member has stopped to lead")));
+                new ProposalException(Reason.NOT_LEADER, "this member is no longer the leader")));
     }
 
     private void complete(

@@ -138,7 +138,7 @@ final class RatisMembership {
         if (changed > 1) {
             // A leader that is elected in a joint list drops the old half before the joint list is committed. That is
             // safe only if all majorities of the two halves overlap.
-            return Optional.of("only one voter may come or go at a time");
+            return Optional.of("only one voter can be added or removed at a time");
         }
         if (to.listeners().stream().anyMatch(member -> from.hasVoter(member.id()))) {
             // A leader that is elected in the joint list would send to it twice, and fail.

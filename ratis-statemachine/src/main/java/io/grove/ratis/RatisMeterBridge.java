@@ -42,27 +42,27 @@ final class RatisMeterBridge implements RatisMetricRegistry {
 
     private static final Map<String, Chosen> TIMERS = Map.of(
             "log_worker.syncTime",
-            new Chosen("grove.raft.log.fsync", "Time to force appended log entries to disk"),
+            new Chosen("grove.raft.log.fsync", "Time to fsync appended log entries"),
             "log_worker.segmentLoadLatency",
-            new Chosen("grove.raft.log.segment.load", "Time to read a whole log file, at start or for a slow member"),
+            new Chosen("grove.raft.log.segment.load", "Time to read a log segment, at startup or for a slow member"),
             "leader_election.electionTime",
-            new Chosen("grove.raft.election.duration", "Time this member spent standing for election"));
+            new Chosen("grove.raft.election.duration", "Time this member spent as a candidate"));
 
     private static final Map<String, Chosen> COUNTERS = Map.of(
             "leader_election.electionCount",
-            new Chosen("grove.raft.elections", "Elections in which this member stood, to their end"),
+            new Chosen("grove.raft.elections", "Completed elections in which this member was a candidate"),
             "leader_election.timeoutCount",
-            new Chosen("grove.raft.election.timeouts", "Times this member heard no leader for too long"),
+            new Chosen("grove.raft.election.timeouts", "Election timeouts on this member"),
             "leader_election.transferLeadershipCount",
-            new Chosen("grove.raft.leadership.transfers", "Times this member handed leadership over"),
+            new Chosen("grove.raft.leadership.transfers", "Leadership transfers by this member"),
             "log_worker.cacheMissCount",
-            new Chosen("grove.raft.log.cache.misses", "Log entries read from disk, for members that lag"));
+            new Chosen("grove.raft.log.cache.misses", "Log entries read from disk for lagging members"));
 
     private static final Map<String, Chosen> GAUGES = Map.of(
             "log_worker.workerQueueSize",
-            new Chosen("grove.raft.log.unsynced.entries", "Log entries written and not yet forced to disk"),
+            new Chosen("grove.raft.log.unsynced.entries", "Log entries written but not yet synced to disk"),
             "log_worker.dataQueueSize",
-            new Chosen("grove.raft.log.queued.tasks", "Log operations that wait for the log's thread"));
+            new Chosen("grove.raft.log.queued.tasks", "Log operations queued for the log writer"));
 
     private static final Pattern FOLLOWER_MATCH = Pattern.compile("follower_(.+)_match_index");
     private static final Pattern FOLLOWER_SILENCE = Pattern.compile("follower_(.+)_rpc_response_time");
@@ -137,13 +137,14 @@ final class RatisMeterBridge implements RatisMetricRegistry {
         Matcher silence = FOLLOWER_SILENCE.matcher(name);
         if (match.matches()) {
             Supplier<T> value = gaugeSupplier.get();
-            Chosen lag = new Chosen("grove.raft.follower.lag.entries", "Log entries a follower has not confirmed yet");
+            Chosen lag =
+                    new Chosen("grove.raft.follower.lag.entries", "Log entries not yet acknowledged by a follower");
             Supplier<Number> entries = () -> Math.max(
                     0, member.lastLogIndex().getAsLong() - number(value.get()).longValue());
             meters.put(name, register(member.meters(), lag, entries, List.of("peer", match.group(1))));
         } else if (silence.matches()) {
             Supplier<T> value = gaugeSupplier.get();
-            Chosen age = new Chosen("grove.raft.follower.silence.seconds", "Time since a follower answered the leader");
+            Chosen age = new Chosen("grove.raft.follower.silence.seconds", "Time since a follower's last response");
             Supplier<Number> seconds = () -> number(value.get()).doubleValue() / 1_000;
             meters.put(name, register(member.meters(), age, seconds, List.of("peer", silence.group(1))));
         }

@@ -125,7 +125,7 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
                     .getTmpDir()
                     .toPath());
         } catch (IOException e) {
-            throw new UncheckedIOException("the snapshot of the leader could not be forced to disk", e);
+            throw new UncheckedIOException("the leader's snapshot could not be synced to disk", e);
         }
         getLifeCycle().transition(LifeCycle.State.PAUSING);
         getLifeCycle().transition(LifeCycle.State.PAUSED);
@@ -154,7 +154,7 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
             failStop.stopQuietly(String.valueOf(e.getMessage()));
             throw e;
         } catch (IOException | RuntimeException | Error e) {
-            failStop.stop("the snapshot of the leader could not be installed", e);
+            failStop.stop("the leader's snapshot could not be installed", e);
             throw e;
         }
     }
@@ -336,7 +336,7 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {
         if (leader.equals(member.getPeerId()) && !leader.equals(votedFor())) {
-            IllegalStateException bug = new IllegalStateException("this member leads a term in which it did not stand");
+            IllegalStateException bug = new IllegalStateException("this member leads a term without an election");
             failStop.stop("the election went wrong", bug);
             throw bug;
         }

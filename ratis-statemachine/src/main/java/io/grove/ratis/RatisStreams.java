@@ -24,7 +24,7 @@ final class RatisStreams implements MemberStreams {
     public MemberStream open(MemberId member, byte[] greeting) throws IOException {
         MemberStreams streams = transport;
         if (streams == null) {
-            throw new IOException("this member does not run");
+            throw new IOException("this member is not running");
         }
         return streams.open(member, greeting);
     }

@@ -173,7 +173,7 @@ final class SnapshotStore {
         }
         long free = Files.getFileStore(where).getUsableSpace();
         if (free < freeBytesMin / 3) {
-            throw new IOException("only " + (free >> 20) + " MiB are free, the snapshot does not fit");
+            throw new IOException("the snapshot does not fit: only " + (free >> 20) + " MiB are free");
         }
     }
 

@@ -25,7 +25,7 @@ final class StartFailure {
         if (root instanceof FileSystemException) {
             return new StartRefusedException(
                     Reason.NOT_WRITABLE,
-                    "data folder " + folder + " cannot be read and written: " + FileFault.text(root),
+                    "data directory " + folder + " cannot be read and written: " + FileFault.text(root),
                     failure);
         }
         return new StartRefusedException(

@@ -65,9 +65,10 @@ final class StartSpace {
         if (missing() > 0) {
             throw new StartRefusedException(
                     Reason.DISK_FULL,
-                    "data folder " + folder + " has " + (volume.getUsableSpace() >> 20) + " MiB free, at least "
-                            + (settings.freeBytesMin() >> 20) + " MiB are needed: delete other files on its volume,"
-                            + " or enlarge the volume, so that a second snapshot fits, too");
+                    "data directory " + folder + " has " + (volume.getUsableSpace() >> 20) + " MiB free, at least "
+                            + (settings.freeBytesMin() >> 20)
+                            + " MiB are needed: delete other files on its volume, or enlarge the volume, so that a"
+                            + " second snapshot fits, too");
         }
     }
 

@@ -52,13 +52,13 @@ final class Watchdog {
     private void checkLife() {
         LifeCycle.State state = division.getInfo().getLifeCycleState();
         if (state.isClosingOrClosed() || state == LifeCycle.State.EXCEPTION) {
-            failStop.stop("Ratis is " + state + " in a living process: its log or the apply has failed", null);
+            failStop.stop("Ratis is unexpectedly " + state + ": its log or state machine has failed", null);
         } else if (server.getLifeCycleState().isClosingOrClosed()) {
-            failStop.stop("the Ratis server is " + server.getLifeCycleState() + " in a living process", null);
+            failStop.stop("the Ratis server is unexpectedly " + server.getLifeCycleState(), null);
         } else if (division.getStateMachine().getLifeCycleState() == LifeCycle.State.EXCEPTION) {
             failStop.stop("the state machine has failed", null);
         } else if (!division.getRaftLog().isOpened()) {
-            failStop.stop("the log is closed in a living process", null);
+            failStop.stop("the log was closed unexpectedly", null);
         }
     }
 

@@ -24,7 +24,7 @@ public record HostPort(String host, int port) {
     /** Checks the port. */
     public HostPort {
         if (port < 0 || port > 65_535) {
-            throw new IllegalArgumentException("there is no port " + port);
+            throw new IllegalArgumentException(port + " is not a valid port");
         }
     }
 

@@ -87,7 +87,7 @@ public final class Recognition {
         Identity own = self.identity();
         Optional<Greeting> greeting = parse(text);
         if (greeting.isEmpty()) {
-            return mismatch("a caller at " + from + " sent a greeting that " + own + " cannot read");
+            return mismatch("a caller at " + from + " sent an identity handshake that " + own + " cannot read");
         }
         Identity caller = greeting.get().sender();
         Optional<Greeting.Receiver> wanted = greeting.get().receiver();
@@ -133,7 +133,7 @@ public final class Recognition {
      * @return the reason, in a sentence that names both sides
      */
     public String callFailed(Greeting sent, String address, String text) {
-        String found = parse(text).map(answer -> answer.sender().toString()).orElse("a process that is no member");
+        String found = parse(text).map(answer -> answer.sender().toString()).orElse("a process that is not a member");
         return mismatch(sentence(sent, "at " + address, found)).orElseThrow();
     }
 
@@ -142,8 +142,8 @@ public final class Recognition {
         if (greeters.stream().noneMatch(greeter -> greeter.value().equals(member))) {
             return Optional.empty();
         }
-        return mismatch("a program of an earlier version speaks as member " + member + " to " + self.identity()
-                + ", whose member " + member + " ran a later version at the last contact");
+        return mismatch("a process of an earlier version claims to be member " + member + " to " + self.identity()
+                + ", but member " + member + " ran a later version at the last contact");
     }
 
     private static boolean isExpected(Greeting greeting, Identity found) {
@@ -168,7 +168,7 @@ public final class Recognition {
     private static String sentence(Greeting greeting, String where, Object found) {
         return greeting.sender() + " called "
                 + greeting.receiver().map(Object::toString).orElse("a member") + " " + where + " and reached " + found
-                + ": they do not belong together";
+                + ": the identities do not match";
     }
 
     private synchronized Optional<String> mismatch(String sentence) {

@@ -41,23 +41,22 @@ public final class TlsFailure {
         for (Throwable cause : causes) {
             Matcher alert = ALERT.matcher(String.valueOf(cause.getMessage()));
             if (alert.find()) {
-                return "it refuses the certificate of this member, or its way of TLS (" + alert.group(1)
-                        + "): its log says why";
+                return "it rejects this member's certificate or TLS parameters (" + alert.group(1) + "): see its log";
             }
         }
         String message = String.valueOf(root.getMessage());
         if (message.contains("SSL message") || message.contains("SSL/TLS record")) {
-            return "it speaks plain text, see peer.tls.mode";
+            return "it uses plaintext, see peer.tls.mode";
         }
         if (message.contains("timed out")) {
-            return "the handshake takes too long";
+            return "the handshake timed out";
         }
         // Java cannot read some of the alerts that Java has sent.
         if (root instanceof SSLException) {
             return message;
         }
         return root instanceof IOException || root instanceof BadPaddingException
-                ? "it ended the connection in the handshake: see its log, and peer.tls.mode"
+                ? "it closed the connection during the handshake: check its log and peer.tls.mode"
                 : root.toString();
     }
 }

@@ -74,7 +74,7 @@ public final class BackupInput {
         for (Packing packing : OTHERS) {
             if (!head.startsWith(SnapshotFormat.MAGIC_TEXT) && head.startsWith(packing.magic(), packing.offset())) {
                 throw new FormatException("this file is " + packing.name() + ": unpack it with '" + packing.command()
-                        + " FILE', into a file or into a pipe to the name -");
+                        + " FILE' into a file, or pipe the output and pass - as the file name");
             }
         }
         return in;
@@ -88,7 +88,7 @@ public final class BackupInput {
     }
 
     private static FormatException damaged(IOException why) {
-        return new FormatException("the gzip data is damaged or cut off", why);
+        return new FormatException("the gzip data is damaged or truncated", why);
     }
 
     private static InputStream buffered(InputStream in) {

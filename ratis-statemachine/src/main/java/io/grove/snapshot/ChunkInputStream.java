@@ -68,7 +68,7 @@ public final class ChunkInputStream extends InputStream {
             return;
         }
         if (frame.length < Chunk.FRAME_BYTES) {
-            throw new FormatException("chunk " + place + " is cut off");
+            throw new FormatException("chunk " + place + " is truncated");
         }
         ByteBuffer fields = ByteBuffer.wrap(frame);
         int placeRead = fields.getInt();
@@ -76,13 +76,13 @@ public final class ChunkInputStream extends InputStream {
         int plainBytes = fields.getInt();
         int checksum = fields.getInt();
         if (placeRead != place) {
-            throw new FormatException("chunk " + placeRead + " stands in the place of chunk " + place);
+            throw new FormatException("found chunk " + placeRead + " where chunk " + place + " was expected");
         }
         if (storedBytes <= 0 || storedBytes > stored.length || plainBytes <= 0 || plainBytes > plain.length) {
-            throw new FormatException("chunk " + place + " has impossible lengths " + storedBytes + ", " + plainBytes);
+            throw new FormatException("chunk " + place + " has invalid lengths " + storedBytes + ", " + plainBytes);
         }
         if (in.readNBytes(stored, 0, storedBytes) < storedBytes) {
-            throw new FormatException("chunk " + place + " is cut off");
+            throw new FormatException("chunk " + place + " is truncated");
         }
         if (Chunk.checksum(place, plainBytes, stored, storedBytes) != checksum) {
             throw new FormatException("chunk " + place + " is damaged: its checksum is wrong");

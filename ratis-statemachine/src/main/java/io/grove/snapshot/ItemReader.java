@@ -88,13 +88,13 @@ final class ItemReader implements Closeable {
             return null;
         }
         if (prefix.length < Integer.BYTES) {
-            throw new FormatException("the snapshot is cut off");
+            throw new FormatException("the snapshot is truncated");
         }
         int length = ByteBuffer.wrap(prefix).getInt();
         // Allocates only as the bytes arrive, so that a wrong length does no harm.
         byte[] bytes = stream.readNBytes(Math.max(length, 0));
         if (bytes.length != length) {
-            throw new FormatException("an item of the snapshot should have " + length + " bytes and is cut off");
+            throw new FormatException("an item of the snapshot should have " + length + " bytes and is truncated");
         }
         return bytes;
     }

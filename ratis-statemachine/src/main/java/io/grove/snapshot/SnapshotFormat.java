@@ -29,7 +29,7 @@ public final class SnapshotFormat {
     static void readPreamble(InputStream in) throws IOException {
         byte[] preamble = in.readNBytes(PREAMBLE_BYTES);
         if (preamble.length < PREAMBLE_BYTES || !Arrays.equals(preamble, 0, MAGIC.length, MAGIC, 0, MAGIC.length)) {
-            throw new FormatException("this is not a snapshot, or it is cut off");
+            throw new FormatException("this is not a snapshot, or it is truncated");
         }
         int version = ByteBuffer.wrap(preamble).getInt(MAGIC.length);
         if (version != VERSION) {

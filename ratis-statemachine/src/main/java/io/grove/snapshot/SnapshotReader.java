@@ -111,7 +111,7 @@ public final class SnapshotReader {
             throw new FormatException("the snapshot holds " + counted + ", but should hold " + footer);
         }
         if (items.next() != null) {
-            throw new FormatException("something stands behind the end of the snapshot");
+            throw new FormatException("there is data after the end of the snapshot");
         }
         ZnodeTree tree = finished(loader);
         long contentDigest = StateDigest.contentOf(znodeTerms, sessions, quotas, access);
@@ -149,7 +149,7 @@ public final class SnapshotReader {
         while (item instanceof SnapshotItem.OfQuota quota) {
             ZnodePath last = quotas.quotas().lastKey();
             if (last != null && last.compareTo(quota.path()) >= 0) {
-                throw new FormatException("quota of " + quota.path() + " stands after that of " + last);
+                throw new FormatException("quota of " + quota.path() + " is out of order, after that of " + last);
             }
             if (quota.quota().equals(Quota.NONE)) {
                 throw new FormatException("quota of " + quota.path() + " has no limit");
@@ -182,7 +182,7 @@ public final class SnapshotReader {
         SessionId last = SessionId.NONE;
         while (item instanceof SnapshotItem.OfSession session) {
             if (session.id().compareTo(last) <= 0) {
-                throw new FormatException("session " + session.id() + " stands after session " + last);
+                throw new FormatException("session " + session.id() + " is out of order, after session " + last);
             }
             if (!session.tenant().isEmpty() && !access.tenants().containsKey(session.tenant())) {
                 throw new FormatException("session " + session.id() + " belongs to a tenant that does not exist");
@@ -206,8 +206,8 @@ public final class SnapshotReader {
         long last = lastNumber;
         while (item instanceof SnapshotItem.OfWrite write) {
             if (recorded.size() > 0 && write.writeNumber() != last + 1) {
-                throw new FormatException(
-                        "write " + write.writeNumber() + " of session " + session + " stands after write " + last);
+                throw new FormatException("write " + write.writeNumber() + " of session " + session
+                        + " is out of order, after write " + last);
             }
             last = write.writeNumber();
             recorded = recorded.shifted(0, new RecordedWrite(write.zxid(), write.result()));
@@ -275,13 +275,13 @@ public final class SnapshotReader {
     private SnapshotItem next() throws IOException {
         SnapshotItem next = items.next();
         if (next == null) {
-            throw new FormatException("the snapshot is cut off");
+            throw new FormatException("the snapshot is truncated");
         }
         return next;
     }
 
     private FormatException unexpected(String expected) {
         return new FormatException(
-                "a snapshot item " + item.getClass().getSimpleName() + " stands where " + expected + " should be");
+                "found a snapshot item " + item.getClass().getSimpleName() + " where " + expected + " was expected");
     }
 }

@@ -19,7 +19,7 @@ public record Quota(OptionalLong softCount, OptionalLong softBytes, OptionalLong
     /** Refuses negative limits with {@link IllegalArgumentException}. */
     public Quota {
         if (softCount.orElse(0) < 0 || softBytes.orElse(0) < 0 || hardCount.orElse(0) < 0 || hardBytes.orElse(0) < 0) {
-            throw new IllegalArgumentException("a limit of a quota is negative");
+            throw new IllegalArgumentException("a quota limit is negative");
         }
     }
 

@@ -50,7 +50,7 @@ public final class TreeLoader {
      */
     public void add(ZnodePath path, Stat stat, long createCount, Acl acl, byte @Nullable [] data) {
         if ((count == 0) != path.isRoot()) {
-            throw new IllegalArgumentException("znode " + path + " at place " + count + ": the root comes first");
+            throw new IllegalArgumentException("znode " + path + " at index " + count + ": the root comes first");
         }
         if (!path.isRoot()) {
             closeUpToParentOf(path);

@@ -122,7 +122,7 @@ final class LogCodecTest {
                                 .setPath("/a")
                                 .setMode(CreateModeEntry.CREATE_MODE_ENTRY_PERSISTENT)
                                 .setAcl(AccessCodec.encode(Acl.OPEN))))),
-                "an open access control list is written as none");
+                "an open ACL is written as none");
     }
 
     @Test
@@ -130,7 +130,7 @@ final class LogCodecTest {
         assertRefused(
                 batch(operation(OperationEntry.newBuilder()
                         .setDelete(DeleteEntry.newBuilder().setPath("/a//b")))),
-                "bad path in DeleteEntry: path '/a//b' has an empty name at place 3");
+                "bad path in DeleteEntry: path '/a//b' has an empty name at index 3");
         assertRefused(
                 batch(EnvelopeEntry.newBuilder().setMove(MoveEntry.newBuilder().setStep(-1))),
                 "step -1 in MoveEntry is not positive");
@@ -160,8 +160,8 @@ final class LogCodecTest {
 
     @Test
     void labelsThatAreNotInTheirOrderAreRefused() {
-        assertRefused(batch(labelled("b", "a")), "label 'a' stands after 'b'");
-        assertRefused(batch(labelled("a", "a")), "label 'a' stands after 'a'");
+        assertRefused(batch(labelled("b", "a")), "label 'a' is out of order, after 'b'");
+        assertRefused(batch(labelled("a", "a")), "label 'a' is out of order, after 'a'");
     }
 
     private static EnvelopeEntry.Builder labelled(String... names) {

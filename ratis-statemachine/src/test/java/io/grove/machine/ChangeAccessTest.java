@@ -269,7 +269,7 @@ class ChangeAccessTest {
                         .mapToObj(i -> new SetGrant("team", APP.child("n".repeat(4_000) + i), 1))
                         .toArray(AccessEdit[]::new)),
                 ErrorCode.TOO_LARGE,
-                "allowed are " + AccessTable.SIZE_MAX);
+                "the limit is " + AccessTable.SIZE_MAX);
     }
 
     @Test

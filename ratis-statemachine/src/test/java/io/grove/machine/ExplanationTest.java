@@ -107,7 +107,7 @@ class ExplanationTest {
 
         Explanation explanation = refusal(created("/a/b"), Caller.ANONYMOUS);
 
-        assertThat(explanation.text()).isEqualTo("the access control list of /a does not allow CREATE");
+        assertThat(explanation.text()).isEqualTo("the ACL of /a does not allow CREATE");
         assertThat(explanation.facts()).containsExactly(new Fact("permission", "CREATE"), new Fact("acl_path", "/a"));
     }
 
@@ -120,6 +120,6 @@ class ExplanationTest {
         assertThat(refusal(deleted("/a")).text()).isEqualTo("/a has 2 children");
         assertThat(refusal(new Command.DeleteTree(new ZnodePath("/a"), Expected.ANY, 2))
                         .text())
-                .isEqualTo("/a and all below it are 3 znodes, and this request deletes 2 at most");
+                .isEqualTo("the subtree of /a has 3 znodes, and this request deletes at most 2");
     }
 }

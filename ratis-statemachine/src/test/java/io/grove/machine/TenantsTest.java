@@ -127,7 +127,11 @@ class TenantsTest {
         refuse(Caller.ENSEMBLE, adding("b", "/t/a"), ErrorCode.BAD_ARGUMENTS, "within the tenant a");
         refuse(Caller.ENSEMBLE, adding("a", "/other"), ErrorCode.NODE_EXISTS, "with the root /t/a");
         refuse(Caller.ENSEMBLE, adding("b", "/e/b"), ErrorCode.NO_CHILDREN_FOR_EPHEMERALS, "ephemeral");
-        refuse(Caller.ENSEMBLE, change(new SetMode(ROOT, PathMode.OPEN)), ErrorCode.BAD_ARGUMENTS, "not be open");
+        refuse(
+                Caller.ENSEMBLE,
+                change(new SetMode(ROOT, PathMode.OPEN)),
+                ErrorCode.BAD_ARGUMENTS,
+                "cannot be an open path");
         refuse(Caller.ENSEMBLE, change(new RemoveRole("a.owner")), ErrorCode.BAD_ARGUMENTS, "needs the role");
         assertThatIllegalArgumentException().isThrownBy(() -> adding("b", "/zookeeper/b"));
         assertThatIllegalArgumentException().isThrownBy(() -> adding("a.b", "/b"));

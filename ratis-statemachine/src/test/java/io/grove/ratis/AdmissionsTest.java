@@ -57,16 +57,18 @@ class AdmissionsTest {
         try (PlayedPeers peers = new PlayedPeers(folder, new SocketRpcType());
                 PeerLine line = new PeerLine(peers.port)) {
             peers.admission = 0;
-            assertThatThrownBy(() -> isElected(peers, line, N2, RECEIVER, 5)).hasMessageContaining("another one");
+            assertThatThrownBy(() -> isElected(peers, line, N2, RECEIVER, 5))
+                    .hasMessageContaining("another member with the same id");
             var entries = peers.append(N2, term, null, 2);
             assertThatThrownBy(() -> line.append(entries.toBuilder()
                             .setServerRequest(with(entries.getServerRequest(), RECEIVER, 5))
                             .build()))
-                    .hasMessageContaining("another one");
+                    .hasMessageContaining("another member with the same id");
 
             peers.admission = 5;
             assertThat(isElected(peers, line, N2, RECEIVER, 5)).isTrue();
-            assertThatThrownBy(() -> isElected(peers, line, N2, RECEIVER, 6)).hasMessageContaining("another one");
+            assertThatThrownBy(() -> isElected(peers, line, N2, RECEIVER, 6))
+                    .hasMessageContaining("another member with the same id");
         }
     }
 

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 class FeatureLevelTest {
     private static final int NEXT = FeatureLevel.KNOWN + 1;
     private static final String TOO_OLD =
-            "the ensemble has feature level " + NEXT + ", this program knows levels up to " + FeatureLevel.KNOWN
-                    + ": it is too old for this data; start a newer version";
+            "the ensemble has feature level " + NEXT + ", but this version supports levels only up to "
+                    + FeatureLevel.KNOWN + ": it is too old for this data; start a newer version";
 
     @TempDir
     Path folder;

@@ -158,7 +158,7 @@ class StoppedMemberTest {
         assertThat(found.damage().orElseThrow()).contains(last.toString(), "damaged at byte 8");
         assertThat(found.state().zxid()).isBetween(4L, all.zxid() - 2);
         Files.delete(last);
-        assertThat(StoppedMember.read(data).damage().orElseThrow()).contains("this member had all up to");
+        assertThat(StoppedMember.read(data).damage().orElseThrow()).contains("this member had committed entries up to");
     }
 
     @Test

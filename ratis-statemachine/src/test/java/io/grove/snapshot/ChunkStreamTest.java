@@ -72,10 +72,10 @@ final class ChunkStreamTest {
 
     @Test
     void emptyChunksAreImpossible() {
-        assertRefused(frame(0, 0, 1, new byte[0]), "impossible lengths 0, 1");
-        assertRefused(frame(0, 1, 0, new byte[1]), "impossible lengths 1, 0");
-        assertRefused(frame(0, Chunk.STORED_BYTES_MAX + 1, 1, new byte[1]), "impossible lengths");
-        assertRefused(frame(0, 1, Chunk.PLAIN_BYTES_MAX + 1, new byte[1]), "impossible lengths");
+        assertRefused(frame(0, 0, 1, new byte[0]), "invalid lengths 0, 1");
+        assertRefused(frame(0, 1, 0, new byte[1]), "invalid lengths 1, 0");
+        assertRefused(frame(0, Chunk.STORED_BYTES_MAX + 1, 1, new byte[1]), "invalid lengths");
+        assertRefused(frame(0, 1, Chunk.PLAIN_BYTES_MAX + 1, new byte[1]), "invalid lengths");
     }
 
     @Test

@@ -109,7 +109,7 @@ final class SnapshotDamageTest {
 
         assertThatThrownBy(() -> read(concat(SnapshotFormat.preamble(), huge)))
                 .isInstanceOf(FormatException.class)
-                .hasMessageContaining("impossible lengths");
+                .hasMessageContaining("invalid lengths");
     }
 
     @Test

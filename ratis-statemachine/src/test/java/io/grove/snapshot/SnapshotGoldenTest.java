@@ -54,7 +54,7 @@ final class SnapshotGoldenTest {
         assertThat(state.digest()).isEqualTo(raised.digest());
         assertThatThrownBy(() -> SnapshotReader.read(new ByteArrayInputStream(golden), 2))
                 .isInstanceOf(NewerVersionException.class)
-                .hasMessageContaining("feature level 3, this program knows levels up to 2");
+                .hasMessageContaining("feature level 3, but this version supports levels only up to 2");
     }
 
     @Test

@@ -16,12 +16,12 @@ final class SnapshotOrderTest {
 
     @Test
     void aSessionThatStandsTwiceIsRefused() throws IOException {
-        assertRefused(twice(SnapshotItemRecord::hasSession), "stands after session");
+        assertRefused(twice(SnapshotItemRecord::hasSession), "is out of order, after session");
     }
 
     @Test
     void aResultThatStandsTwiceIsRefused() throws IOException {
-        assertRefused(twice(SnapshotItemRecord::hasCachedResult), "stands after write");
+        assertRefused(twice(SnapshotItemRecord::hasCachedResult), "is out of order, after write");
     }
 
     @Test

@@ -16,7 +16,7 @@ public record MemberEnd(int exitCode, String reason) {
     static MemberEnd removed(MemberId self) {
         return new MemberEnd(
                 ServerMain.EXIT_REMOVED,
-                "member " + self + " was removed from the ensemble; to come back it has to join with an empty"
-                        + " data folder");
+                "member " + self
+                        + " was removed from the ensemble; to rejoin, it must start with an empty data directory");
     }
 }

@@ -71,8 +71,8 @@ enum Port {
             throw new ServerStartException(
                     "the " + name().toLowerCase(Locale.ROOT).replace('_', ' ') + " port " + number.applyAsInt(config)
                             + " on " + config.get(Settings.LISTEN_HOST) + " can't be bound (" + e.getMessage()
-                            + "): is another process using it? Ports are set in members, admin.port, zookeeper.port "
-                            + "and console.port, their address in listen.host",
+                            + "): is another process using it? The settings members, admin.port, zookeeper.port and"
+                            + " console.port set the ports, and listen.host sets the address",
                     e);
         }
     }

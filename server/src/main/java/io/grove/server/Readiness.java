@@ -50,7 +50,7 @@ final class Readiness implements Probe {
     Finding probe() {
         Finding finding = check();
         return finding.isGood() && core.readyInMs() > 0
-                ? new Finding(false, "not ready: serves, but clients may have its old address (rejoin.ready.delay)")
+                ? new Finding(false, "not ready: serving, but clients may cache its old address (rejoin.ready.delay)")
                 : finding;
     }
 
@@ -65,13 +65,12 @@ final class Readiness implements Probe {
         }
         ReplicationStatus status = log.status();
         if (status.silentMs() >= 0 && !status.isCaughtUp()) {
-            return "has applied the log up to " + status.appliedIndex()
-                    + ", and not yet all that was committed when a leader was found";
+            return "has applied the log up to " + status.appliedIndex() + ", and is still catching up with the leader";
         }
         if (!core.isInContact()) {
             return "no contact with a leader"
                     + recognition.recentMismatch().map(why -> "; " + why).orElse("");
         }
-        return isListening ? digests.doubt() : "its ports for clients are not open yet";
+        return isListening ? digests.doubt() : "its client ports are not open yet";
     }
 }

@@ -73,7 +73,7 @@ public final class ServerMain {
             return e.isRemoved() ? EXIT_REMOVED : EXIT_FAILED;
         } catch (RuntimeException | Error e) {
             // Running threads would keep a process alive that serves no client.
-            LOG.error("this member can't start: a defect of Grove", e);
+            LOG.error("this member cannot start: internal error (a bug in Grove)", e);
             return EXIT_FAILED;
         }
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server), "grove-stop"));
@@ -83,11 +83,11 @@ public final class ServerMain {
 
     private static void reloadAtSignal(GroveServer server) {
         boolean isHandled = ReloadSignal.handle(() -> {
-            LOG.info("event=reload signal=HUP: certificates are read again, settings only at a start");
+            LOG.info("event=reload signal=HUP: reloading certificates; settings are read only at startup");
             server.reloadCertificates();
         });
         if (!isHandled) {
-            LOG.warn("event=reload_unavailable: this Java VM does not hand SIGHUP over, which ends the member");
+            LOG.warn("event=reload_unavailable: this JVM cannot handle SIGHUP, so the signal terminates the member");
         }
     }
 
@@ -119,7 +119,7 @@ public final class ServerMain {
     /** Ends the member: others may wait for the outcome of this thread, and a restarted member serves them again. */
     private static void endWith(Thread thread, Throwable defect) {
         log(thread, defect);
-        halt(MemberEnd.failed("a defect of Grove in thread " + thread.getName() + ": " + defect));
+        halt(MemberEnd.failed("internal error in thread " + thread.getName() + ": " + defect));
     }
 
     private static void log(Thread thread, Throwable defect) {
@@ -128,7 +128,7 @@ public final class ServerMain {
 
     /** Not {@code exit}, because the shutdown hooks would wait for the part that has failed. */
     private static void halt(MemberEnd end) {
-        LOG.error("this member can't go on and ends: {}", end.reason());
+        LOG.error("this member cannot continue and exits: {}", end.reason());
         Runtime.getRuntime().halt(end.exitCode());
     }
 

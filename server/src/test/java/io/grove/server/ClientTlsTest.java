@@ -169,7 +169,7 @@ class ClientTlsTest {
         for (int i = 0; i < 20; i++) {
             Status refusal = status(channel(InsecureChannelCredentials.create()));
             assertThat(refusal.getCode()).as(refusal.toString()).isEqualTo(Code.PERMISSION_DENIED);
-            assertThat(refusal.getDescription()).contains("INADEQUATE_SECURITY", "this port speaks TLS only");
+            assertThat(refusal.getDescription()).contains("INADEQUATE_SECURITY", "this port accepts only TLS");
         }
         HttpRequest withJson = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + member.clientPort("m1")))
                 .POST(BodyPublishers.ofString("{}"))
@@ -177,7 +177,7 @@ class ClientTlsTest {
         assertThat(HttpClient.newHttpClient()
                         .send(withJson, BodyHandlers.ofString())
                         .body())
-                .contains("this port speaks TLS only");
+                .contains("this port accepts only TLS");
         StatusRuntimeException ofStream = StreamClient.open(channel(InsecureChannelCredentials.create()), 5_000)
                 .failure();
         assertThat(ofStream.getStatus().getCode()).isEqualTo(Code.PERMISSION_DENIED);

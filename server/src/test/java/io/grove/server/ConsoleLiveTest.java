@@ -230,19 +230,19 @@ class ConsoleLiveTest {
     @ParameterizedTest
     @CsvSource({
         "api/audit?path=none, path 'none' does not start",
-        "api/audit?since_ms=x, times in milliseconds",
+        "api/audit?since_ms=x, must be in milliseconds",
         "api/watch?path=none, path 'none' does not start",
-        "api/watch?after=x, is no zxid",
-        "api/search?text=, text has to have",
-        "api/search?text=x&limit=0, limit is 1 to",
-        "api/search?text=x&in=acl, 'in is path, data'",
+        "api/watch?after=x, is not a zxid",
+        "api/search?text=, text must have",
+        "api/search?text=x&limit=0, limit must be 1 to",
+        "api/search?text=x&in=acl, 'must be path, data'",
         "api/search?text=x&path=none, path 'none' does not start",
         "api/history?path=none, path 'none' does not start",
         "api/timeline?path=none, path 'none' does not start",
         "api/timeline?member=none, no such member",
         "api/timeline?token=none, token",
         "api/undelete?path=none, path 'none' does not start",
-        "api/undelete?before=-1, before is a zxid",
+        "api/undelete?before=-1, the parameter 'before' must be a zxid",
         "api/locks?path=none, path 'none' does not start"
     })
     void badInputHasASentence(String path, String sentence) throws Exception {

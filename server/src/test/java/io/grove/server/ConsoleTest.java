@@ -102,7 +102,7 @@ class ConsoleTest {
         HttpResponse<String> wrong = browser.logIn("root", "guess");
         assertThat(wrong.statusCode()).isEqualTo(401);
         assertThat(wrong.headers().firstValue("WWW-Authenticate")).contains("Grove-Console");
-        assertThat(wrong.body()).contains("this is not the password of root", "AUTH_FAILED");
+        assertThat(wrong.body()).contains("wrong password for root", "AUTH_FAILED");
         assertThat(browser.load().get("user").getAsString()).isEmpty();
 
         assertThat(browser.logIn("root", "secret").statusCode()).isEqualTo(204);

@@ -78,7 +78,7 @@ class ConsoleTlsTest {
                         .statusCode())
                 .isEqualTo(401);
         assertThat(browser.get("api/members").statusCode()).isEqualTo(401);
-        assertThat(browser.logIn("ann", "secret").body()).contains("a login here needs a user's secret, a token");
+        assertThat(browser.logIn("ann", "secret").body()).contains("logging in needs a user's secret, a token");
 
         var loggedIn = browser.logIn("root", "secret");
         assertThat(loggedIn.statusCode()).isEqualTo(204);
@@ -116,6 +116,6 @@ class ConsoleTlsTest {
     void plainTextIsRefusedInItsOwnWords() throws Exception {
         Browser browser = new Browser(PORT);
 
-        assertThat(browser.get("api/self").body()).contains("this port speaks TLS only");
+        assertThat(browser.get("api/self").body()).contains("this port accepts only TLS");
     }
 }

@@ -288,7 +288,7 @@ class EmptyFoldersTest {
             try (GroveServer moved = new GroveServer(ConfigLoader.load(flags).config(), end -> {})) {
                 assertThatThrownBy(moved::start)
                         .isInstanceOf(ServerStartException.class)
-                        .hasMessageContaining("member 'm3' runs already, at " + ensemble.peerAddress("m3"));
+                        .hasMessageContaining("member 'm3' is already running at " + ensemble.peerAddress("m3"));
 
                 ensemble.stopMember("m3");
             }

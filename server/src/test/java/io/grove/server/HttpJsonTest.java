@@ -134,7 +134,7 @@ class HttpJsonTest {
                 "TreeService/Get | {'path':'a=\\\\u003d'} | path 'a=\\\\u003d' does not start",
                 "TreeService/Get | {'path            | not a valid request: Unterminated string",
                 "TreeService/Get |                   | not a valid request: it is empty",
-                "TreeService/Got | {}                | there is no method 'grove.v1.TreeService/Got'; one is"
+                "TreeService/Got | {}                | there is no method 'grove.v1.TreeService/Got'; an example is"
             })
     void messagesAreReadable(String method, @Nullable String json, String message) throws Exception {
         assertThat(answer(method, json == null ? "" : json.replace('\'', '"')).body())

@@ -53,16 +53,16 @@ class IdentityTest {
             Files.move(folder.resolve("m3-earlier"), ensemble.folder("m3"));
 
             assertThatThrownBy(() -> ensemble.startMember("m3"))
-                    .hasMessageContainingAll("the data folder belongs to", earlier, "m1, m2", id(ensemble, "m1"));
+                    .hasMessageContainingAll("the data directory belongs to", earlier, "m1, m2", id(ensemble, "m1"));
 
             ensemble.stopMember("m1");
             ensemble.stopMember("m2");
             ensemble.startMember("m3");
             ensemble.startMember("m1");
-            awaitReason(ensemble, "m1", "they do not belong together");
+            awaitReason(ensemble, "m1", "the identities do not match");
             ensemble.startMember("m2");
             ensemble.awaitEnd("m3");
-            assertThat(ensemble.end("m3").reason()).contains("the data folder belongs to", earlier);
+            assertThat(ensemble.end("m3").reason()).contains("the data directory belongs to", earlier);
             ensemble.awaitReady();
             create(ensemble, "m2", "/last");
             assertThat(Stream.of("/earlier", "/later").filter(path -> exists(ensemble, "m2", path)))

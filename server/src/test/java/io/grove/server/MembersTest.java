@@ -217,7 +217,7 @@ class MembersTest {
                             .removeMember(RemoveMemberRequest.newBuilder()
                                     .setId(other)
                                     .build()))
-                    .hasMessageContaining("1 answers, which is no majority");
+                    .hasMessageContaining("1 answers, which is not a majority");
 
             var unused = cluster(ensemble, other)
                     .removeMember(RemoveMemberRequest.newBuilder().setId(dead).build());
@@ -259,7 +259,7 @@ class MembersTest {
                     .isEqualTo(2);
 
             assertThatThrownBy(() -> cluster(ensemble, "m1").addMember(adding(ensemble, "m1")))
-                    .hasMessageContaining("id and addresses belong to one member only");
+                    .hasMessageContaining("ids and addresses must be unique");
         }
     }
 
@@ -280,7 +280,7 @@ class MembersTest {
                                     .setMember(
                                             Member.newBuilder().setId("m3").setPeerAddress(ensemble.peerAddress("m2")))
                                     .build()))
-                    .hasMessageContaining("answers another member than the one named");
+                    .hasMessageContaining("is not the one that was named");
         }
     }
 

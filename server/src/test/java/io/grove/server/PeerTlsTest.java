@@ -165,7 +165,8 @@ class PeerTlsTest {
         ensemble.awaitReady();
         create(restarted, "/after");
         // A member that stops may end a handshake that it has begun. One that refuses a certificate logs that itself.
-        assertThat(logged("peer_refused")).allMatch(line -> line.contains("it ended the connection in the handshake"));
+        assertThat(logged("peer_refused"))
+                .allMatch(line -> line.contains("it closed the connection during the handshake"));
         assertThat(logged("peer_without_tls")).noneMatch(line -> line.contains("certificate"));
     }
 

@@ -19,7 +19,7 @@ class UncaughtDefectTest {
         OtherVm member = OtherVm.run(folder, Member.class);
 
         assertThat(member.exitCode()).as(member.output()).isEqualTo(ServerMain.EXIT_FAILED);
-        assertThat(member.output()).contains("a defect of Grove in thread faulty");
+        assertThat(member.output()).contains("internal error in thread faulty");
     }
 
     static final class Member {

@@ -284,13 +284,13 @@ class GroveCliTest {
         assertThat(run("create", "-s", "--if-exists", "keep", "/a")).isEqualTo(2);
         assertThat(run("create", "--acl", "everybody", "/a")).isEqualTo(2);
         assertThat(err())
-                .contains("'everybody' is no entry SCHEME:ID:PERMISSIONS")
+                .contains("'everybody' is not an ACL entry SCHEME:ID:PERMISSIONS")
                 .hasLineCount(1);
         assertThat(run("acl", "set", "/a", "world:anyone:rx")).isEqualTo(2);
-        assertThat(err()).contains("'x' is no permission; they are r, w, c, d and a");
+        assertThat(err()).contains("'x' is not a permission; use r, w, c, d and a");
         assertThat(run("get", "/a", "--auth", "secret")).isEqualTo(2);
         assertThat(err())
-                .contains("a credential is SCHEME:PROOF")
+                .contains("a credential must be SCHEME:PROOF")
                 .doesNotContain("secret")
                 .hasLineCount(1);
         assertThat(run("quota", "set", "/a")).isEqualTo(2);

@@ -29,7 +29,7 @@ class ServerListTest {
                 "a:1/x/../y|the root is invalid: path '/x/../y' has a relative name",
                 "a:1//|the root is invalid",
                 "a:1//x|has an empty name",
-                "http://a:1|it is no URL",
+                "http://a:1|URLs are not accepted",
                 "/x|/x' is not host:port",
                 "a/x|is not host:port"
             })

@@ -168,6 +168,7 @@ class TextStaysTextTest {
 
     @Test
     void anAddressIsNoUrl() {
-        assertThatThrownBy(() -> MemberAddress.parseList("http://grove-0:4101")).hasMessageContaining("it is no URL");
+        assertThatThrownBy(() -> MemberAddress.parseList("http://grove-0:4101"))
+                .hasMessageContaining("URLs are not accepted");
     }
 }

@@ -50,7 +50,7 @@ final class ServiceResolver extends NameResolver {
                 .setAddressesOrError(
                         addresses.isEmpty()
                                 ? StatusOr.fromStatus(
-                                        Status.UNAVAILABLE.withDescription("no instance of " + service + " runs"))
+                                        Status.UNAVAILABLE.withDescription("no instance of " + service + " is running"))
                                 : StatusOr.fromValue(addresses))
                 .build();
     }

@@ -103,7 +103,7 @@ final class GrpcDialer implements Dialer {
         public void cancel() {
             ended = true;
             if (call != null) {
-                call.cancel("given up by the client", null);
+                call.cancel("cancelled by the client", null);
             }
             channel.shutdownNow();
         }
@@ -130,7 +130,7 @@ final class GrpcDialer implements Dialer {
 
         @Override
         public void onCompleted() {
-            end(StreamEnd.ofNetwork("has ended the stream"));
+            end(StreamEnd.ofNetwork("closed the stream"));
         }
 
         private void end(StreamEnd end) {

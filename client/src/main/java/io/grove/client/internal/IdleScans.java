@@ -28,7 +28,7 @@ final class IdleScans {
 
     /** This scan waits for the program. */
     void add(UnaryScan scan) {
-        scans.put(scan, loop.after(IDLE_MS, () -> giveUp(scan, "no part of it was asked for within a minute")));
+        scans.put(scan, loop.after(IDLE_MS, () -> giveUp(scan, "no part of it was requested for a minute")));
         if (scans.size() > SCANS_MAX) {
             giveUp(scans.keySet().iterator().next(), "more than " + SCANS_MAX + " scans of the reader were left open");
         }
@@ -43,6 +43,6 @@ final class IdleScans {
     }
 
     private static void giveUp(UnaryScan scan, String why) {
-        scan.end(new GroveException(Reason.COMPACTED, "the scan was given up: " + why + "; begin it again"));
+        scan.end(new GroveException(Reason.COMPACTED, "the scan was abandoned: " + why + "; start it again"));
     }
 }

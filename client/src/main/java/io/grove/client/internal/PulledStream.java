@@ -80,7 +80,7 @@ final class PulledStream<Q, A> implements UnaryCaller.Lasting {
             return;
         }
         limit.cancel();
-        cancel("given up by the client");
+        cancel("cancelled by the client");
         if (beginning != null && why != null) {
             beginning.end(why);
         }

@@ -91,7 +91,7 @@ final class SharedChannels {
                 case REQUEST_TIMEOUT, TLS_FAILED, NO_LEADER, STALE_READ_REFUSED -> hasFailed = true;
                 default -> {} // Another connection would get the same answer.
             }
-            return wasTooSlow ? StreamEnd.ofNetwork("can't be connected to in time") : end;
+            return wasTooSlow ? StreamEnd.ofNetwork("could not be reached in time") : end;
         }
     }
 

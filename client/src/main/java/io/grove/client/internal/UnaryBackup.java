@@ -95,7 +95,7 @@ final class UnaryBackup implements PulledStream.Owner<BackupRequest, BackupRespo
         BackupSummary whole = summary;
         GroveException problem = why != null || whole != null
                 ? why
-                : new GroveException(Reason.INTERNAL, "the backup is not whole: it has not come as it was sent");
+                : new GroveException(Reason.INTERNAL, "the received backup is incomplete or damaged");
         caller.callbackQueue().post(problem == null ? promise.kept(() -> whole) : promise.broken(problem));
     }
 }

@@ -174,7 +174,7 @@ final class UnaryCaller {
     }
 
     private GroveException overloaded() {
-        return new GroveException(Reason.OVERLOADED, "as many calls are unanswered as may be: " + config.limits());
+        return new GroveException(Reason.OVERLOADED, "too many calls are pending: " + config.limits());
     }
 
     private static GroveException closedError() {

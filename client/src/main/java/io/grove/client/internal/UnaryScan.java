@@ -73,7 +73,7 @@ final class UnaryScan implements Scan, PulledStream.Owner<ScanRequest, ScanRespo
         if (waiting != null) {
             caller.callbackQueue()
                     .post(promise.broken(new GroveException(
-                            Reason.BAD_ARGUMENTS, "the part of the scan that was asked for before has not come yet")));
+                            Reason.BAD_ARGUMENTS, "the previously requested part of the scan has not arrived yet")));
             return;
         }
         waiting = promise;

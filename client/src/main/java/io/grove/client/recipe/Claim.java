@@ -19,7 +19,7 @@ record Claim(Role role, Naming naming, LockNote note) {
     Claim {
         if (Objects.requireNonNull(naming, "naming") != Naming.GROVE && note.isPermit()) {
             throw new IllegalArgumentException(
-                    "a semaphore cannot have the naming " + naming + ": that library has semaphores of another design");
+                    "a semaphore cannot use the naming " + naming + ": that library implements semaphores differently");
         }
     }
 

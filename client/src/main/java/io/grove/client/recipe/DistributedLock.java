@@ -129,7 +129,7 @@ public final class DistributedLock {
      */
     public Optional<Held> tryAcquire(Duration limit) throws InterruptedException {
         if (client.onCallbackThread()) {
-            throw new IllegalStateException("called on the callback thread, which would wait for itself");
+            throw new IllegalStateException("called on the callback thread, which would deadlock");
         }
         long limitNanos = TimeUnit.NANOSECONDS.convert(limit); // Converted first, because it refuses null.
         CompletableFuture<Held> acquisition = acquireAsync();
@@ -140,7 +140,7 @@ public final class DistributedLock {
         } catch (ExecutionException e) {
             throw e.getCause() instanceof GroveException cause
                     ? cause.rethrown()
-                    : new IllegalStateException("acquiring a lock has failed in an unforeseen way", e.getCause());
+                    : new IllegalStateException("acquiring a lock failed unexpectedly", e.getCause());
         }
     }
 

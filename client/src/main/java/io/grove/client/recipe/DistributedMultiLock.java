@@ -33,7 +33,7 @@ public final class DistributedMultiLock {
 
     private DistributedMultiLock(GroveClient client, List<String> paths, Claim claim) {
         if (paths.isEmpty() || new HashSet<>(paths).size() < paths.size()) {
-            throw new IllegalArgumentException("the paths " + paths + " are none, or one of them is there twice");
+            throw new IllegalArgumentException("the paths " + paths + " are empty or contain a duplicate");
         }
         this.client = client;
         this.paths = paths;
@@ -82,7 +82,7 @@ public final class DistributedMultiLock {
             Held held = new Held(places, token);
             if (!held.isCertain()) {
                 result.completeExceptionally(new GroveException(
-                        Reason.NO_NODE, "one of the locks " + paths + " was lost during the wait for the others"));
+                        Reason.NO_NODE, "one of the locks " + paths + " was lost while waiting for the others"));
             } else if (!result.complete(held)) {
                 held.close();
             }

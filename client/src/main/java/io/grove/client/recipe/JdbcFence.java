@@ -94,8 +94,8 @@ public final class JdbcFence {
             query.setString(1, name);
             try (ResultSet row = query.executeQuery()) {
                 return row.next()
-                        ? new StaleTokenException("the token " + token + " of '" + name
-                                + "' is refused, because a later holder has passed with " + row.getLong(1))
+                        ? new StaleTokenException("the fencing token " + token + " of '" + name
+                                + "' is rejected, because a later holder has used " + row.getLong(1))
                         : new SQLException("there is no fence '" + name + "': call create() first");
             }
         }
@@ -105,8 +105,8 @@ public final class JdbcFence {
         if (connection.getAutoCommit() != expected) {
             throw new IllegalStateException(
                     expected
-                            ? "the fence is created outside of a transaction: setAutoCommit(true)"
-                            : "the fence protects a transaction: setAutoCommit(false)");
+                            ? "the fence must be created outside of a transaction: setAutoCommit(true)"
+                            : "the fence must be checked inside a transaction: setAutoCommit(false)");
         }
     }
 }

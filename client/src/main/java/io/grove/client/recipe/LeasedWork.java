@@ -41,7 +41,7 @@ final class LeasedWork {
 
     private CancellationException lost(@Nullable Throwable cause) {
         CancellationException lost =
-                new CancellationException("the lock " + held.znode() + " is no longer certain, so its work was ended");
+                new CancellationException("the lock " + held.znode() + " may have been lost, so its work was stopped");
         lost.initCause(cause);
         return lost;
     }

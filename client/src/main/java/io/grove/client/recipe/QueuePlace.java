@@ -191,7 +191,7 @@ final class QueuePlace {
      */
     CompletableFuture<Void> leave() {
         if (left.compareAndSet(false, true)) {
-            end(() -> new GroveException(Reason.CLOSED, "the place in the queue " + queue + " was given up"));
+            end(() -> new GroveException(Reason.CLOSED, "the place in the queue " + queue + " was abandoned"));
             remove();
         }
         return gone.copy();

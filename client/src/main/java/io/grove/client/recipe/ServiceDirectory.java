@@ -53,7 +53,7 @@ public final class ServiceDirectory implements AutoCloseable {
 
     private String folder(String service) {
         if (service.isEmpty() || service.indexOf('/') >= 0) {
-            throw new IllegalArgumentException("'" + service + "' can't be the name of a service");
+            throw new IllegalArgumentException("'" + service + "' is not a valid service name");
         }
         return path + "/" + service + "/";
     }

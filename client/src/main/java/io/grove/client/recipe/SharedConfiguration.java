@@ -91,7 +91,7 @@ public final class SharedConfiguration<T> implements AutoCloseable {
         } catch (Throwable e) { // Includes what ProgramCode names.
             LOG.warn("event=configuration_refused path={} reason=\"{}\"", path, e.toString());
             first.completeExceptionally(
-                    new GroveException(Reason.BAD_ARGUMENTS, "the configuration " + path + " is refused: " + e));
+                    new GroveException(Reason.BAD_ARGUMENTS, "the configuration " + path + " is rejected: " + e));
             return;
         }
         if (isNew) {

@@ -142,7 +142,7 @@ final class ClientPortImportTest {
         Path credentials = Files.writeString(folder.resolve("auth"), "\uFEFFdigest:joe:secret\r\n");
         String servers = "127.0.0.1:" + FreePorts.next() + "," + address;
         assertThat(run(0, servers, "--client-port", "--auth-file=" + credentials))
-                .contains("its port is closed", "1 quotas", "ephemerals left out", "containers")
+                .contains("its port is closed", "1 quotas", "ephemeral znodes left out", "containers")
                 .doesNotContain("secret", "Keeper", "ADMIN", "changed");
 
         Map<String, String> copied = contents();
@@ -160,7 +160,7 @@ final class ClientPortImportTest {
         List<ACL> shared = new ArrayList<>(Ids.READ_ACL_UNSAFE);
         shared.addAll(Ids.CREATOR_ALL_ACL);
         client.create("/app/shared", null, shared, CreateMode.PERSISTENT);
-        assertThat(run(0, address, "--client-port")).containsPattern("only a client with ADMIN sees.*: /app/shared");
+        assertThat(run(0, address, "--client-port")).containsPattern("only a client with ADMIN can see.*: /app/shared");
 
         client.create("/app/joe", null, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
         List<ACL> onlyAdmin = new ArrayList<>(List.of(new ACL(Perms.ADMIN, new Id("world", "anyone"))));
@@ -270,7 +270,7 @@ final class ClientPortImportTest {
     void optionsThatDoNotFitAreRefused() throws IOException {
         assertThat(run(2, address, "--allow-changes")).contains("need --client-port");
         assertThat(run(2, "zk1", "--client-port")).contains("HOST:PORT");
-        assertThat(run(2, address, "--client-port", "--config=zoo.cfg")).contains("--config is for");
+        assertThat(run(2, address, "--client-port", "--config=zoo.cfg")).contains("--config applies only to");
         assertThat(run(2, address, "--client-port", "--tls-key=key")).contains("need --tls-cert");
         assertThat(run(2, address, "--config=" + folder.resolve("none"))).contains("there is no file");
     }

@@ -48,11 +48,11 @@ final class ImportedStateTest {
 
         assertThat(Remarks.about(tree, NOW_MS).lines())
                 .containsExactly(
-                        "/hosts has a list of 1001 entries; a client can set at most 1000",
-                        "/huge has 17000000 bytes of data, more than any setting lets a client write",
-                        "/plugin has a list with an entry of the scheme key that no client can set",
+                        "/hosts has an ACL of 1001 entries; a client can set at most 1000",
+                        "/huge has 17000000 bytes of data, more than a client can write with any setting",
+                        "/plugin has an ACL entry of the scheme key that no client can set",
                         "/ten has 10000000 bytes of data, too many for the default settings",
-                        "give the members data.bytes.max=10MiB request.bytes.max=11MiB"
+                        "configure the members with data.bytes.max=10MiB request.bytes.max=11MiB"
                                 + " zookeeper.request.bytes.max=11MiB, and GROVE_HEAP=528m or more");
     }
 
@@ -81,9 +81,9 @@ final class ImportedStateTest {
         assertThat(limits.decisions())
                 .satisfiesExactly(
                         line -> assertThat(line)
-                                .contains("2049 names", "at most 2048")
+                                .contains("2049 names", "this length is 2048")
                                 .hasSizeLessThan(400),
-                        line -> assertThat(line).contains("41 names", "at most 33"),
+                        line -> assertThat(line).contains("41 segments", "this length is 33"),
                         line -> assertThat(line).contains("U+0001"));
     }
 }

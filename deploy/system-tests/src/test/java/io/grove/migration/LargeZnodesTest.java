@@ -140,7 +140,7 @@ final class LargeZnodesTest {
                     .pollInterval(Duration.ofMillis(500))
                     .untilAsserted(() -> assertThatThrownBy(
                                     () -> client.blocking().set("/missing", new byte[5 << 20]))
-                            .hasMessageContaining("request.bytes.max of another member"));
+                            .hasMessageContaining("another member's request.bytes.max"));
         }
     }
 

@@ -85,7 +85,7 @@ final class LoneMoveTest {
             await().atMost(TestEnsemble.LONG)
                     .until(() -> zk.exists("/box", false) == null && zk.exists("/abandoned", false) == null);
             assertThat(move(grove)).isZero();
-            assertThat(output.toString()).contains("has finished already");
+            assertThat(output.toString()).contains("has already finished");
         }
     }
 
@@ -111,7 +111,7 @@ final class LoneMoveTest {
                     Client other = new Client("127.0.0.1:" + third.clientPort())) {
                 other.readAt(third.clientPort());
                 assertThat(move(grove)).isOne();
-                assertThat(output.toString()).contains("or it has started again");
+                assertThat(output.toString()).contains("or it was restarted");
             }
         }
     }

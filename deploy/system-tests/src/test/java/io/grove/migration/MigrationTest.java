@@ -241,7 +241,7 @@ final class MigrationTest {
                 .as(output.toString())
                 .isZero();
 
-        assertThat(output.toString()).contains("passed over " + newest, " znodes, ");
+        assertThat(output.toString()).contains("skipped " + newest, " znodes, ");
     }
 
     /** ZooKeeper 3.4 writes the first one after many transactions, and may be stopped by a crash meanwhile. */
@@ -263,11 +263,11 @@ final class MigrationTest {
         Files.delete(backup);
         Path begun = Files.createFile(data.resolve("version-2/snapshot.5"));
         assertThat(run("import", data.toString(), backup.toString())).isZero();
-        assertThat(output.toString()).contains(begun + " is cut off");
+        assertThat(output.toString()).contains(begun + " is truncated");
         Files.delete(backup);
         Files.delete(begun);
         Files.delete(files("log.").get(0));
-        refused("there is no snapshot", data.toString());
+        refused("there is no ZooKeeper snapshot", data.toString());
     }
 
     private List<Path> files(String prefix) throws IOException {
@@ -291,9 +291,9 @@ final class MigrationTest {
             Files.move(log, logs.resolve(log.getFileName()));
         }
 
-        refused("there are no logs in", data.toString());
-        refused("there is no snapshot", folder.toString());
-        refused("there is no snapshot", logs.toString());
+        refused("no logs in", data.toString());
+        refused("there is no ZooKeeper snapshot", folder.toString());
+        refused("there is no ZooKeeper snapshot", logs.toString());
         assertThat(run("import", data.toString(), backup.toString(), "--snapshot-only"))
                 .isZero();
         Files.delete(backup);
@@ -303,7 +303,7 @@ final class MigrationTest {
         for (Path snapshot : files("snapshot.")) {
             Files.move(snapshot, inner.resolve(snapshot.getFileName() + ".snappy"));
         }
-        refused("it is not packed with Snappy", data.toString());
+        refused("it is not compressed with Snappy", data.toString());
     }
 
     private void refused(String reason, String from) {

@@ -140,7 +140,7 @@ final class MoveCheckTest {
                 .isZero();
 
         assertThat(loaded().get(ZooKeeperSettings.WORDS)).containsExactly("ruok", "mntr");
-        assertThat(out.toString()).contains("no four letter words");
+        assertThat(out.toString()).contains("not four-letter words");
     }
 
     @ParameterizedTest
@@ -251,13 +251,13 @@ final class MoveCheckTest {
                 }
                 client.create("/users", null, users, CreateMode.PERSISTENT);
                 assertThat(check("")).isEqualTo(GroveCli.REFUSED);
-                assertThat(out.toString()).contains("# DECIDE: /users has a list of 1001 entries");
+                assertThat(out.toString()).contains("# DECIDE: /users has an ACL of 1001 entries");
             } finally {
                 client.close();
             }
         }
         assertThat(check("", "--data=" + folder.resolve("none"))).isEqualTo(GroveCli.REFUSED);
-        assertThat(err.toString()).contains("there is no folder");
+        assertThat(err.toString()).contains("there is no directory");
     }
 
     @Test

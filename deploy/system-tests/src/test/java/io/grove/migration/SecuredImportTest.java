@@ -119,9 +119,9 @@ final class SecuredImportTest {
         X509Bundle stranger = SecuredZooKeeper.issue(SecuredZooKeeper.authority());
         write("stranger.pem", stranger.getCertificatePathPEM() + stranger.getPrivateKeyPEM());
 
-        assertThat(ofQuorum(1, "ssl.quorum.keyStore.password=guess")).contains("own.jks", "is wrong for it");
+        assertThat(ofQuorum(1, "ssl.quorum.keyStore.password=guess")).contains("own.jks", "is wrong");
         assertThat(ofQuorum(1, "ssl.quorum.keyStore.location=none.jks")).contains("none.jks does not exist");
-        assertThat(ofQuorum(1, "ssl.quorum.keyStore.location=stranger.pem")).contains("does not accept this side's");
+        assertThat(ofQuorum(1, "ssl.quorum.keyStore.location=stranger.pem")).contains("does not accept this client's");
         assertThat(ofQuorum(1, "ssl.quorum.trustStore.location=stranger.pem")).contains("is not trusted");
         assertThat(ofQuorum(1, "ssl.quorum.ciphersuites=NONE")).contains("none of the ciphersuites");
         assertThat(ofQuorum(1, "sslQuorum=yes")).contains("sslQuorum is neither true nor false");
@@ -189,9 +189,9 @@ final class SecuredImportTest {
         assertThat(run(0, secure, client, jaas, authority, certificate, key)).contains("4 znodes");
         assertThat(run(1, secure, client, jaas, authority)).contains("certificate");
         assertThat(run(1, secure, client, jaas, "--tls")).contains("is not trusted");
-        assertThat(run(1, secure, client, jaas)).contains("wants TLS");
-        assertThat(run(1, plain, client, jaas, authority)).contains("has no TLS at this port");
-        assertThat(run(1, plain, client)).contains("serves only clients that have logged in");
+        assertThat(run(1, secure, client, jaas)).contains("needs TLS");
+        assertThat(run(1, plain, client, jaas, authority)).contains("does not use TLS on this port");
+        assertThat(run(1, plain, client)).contains("serves only authenticated clients");
         assertThat(run(1, plain, client, "--jaas-file=" + write("wrong.conf", JAAS.replace(PASSWORD, "guess"))))
                 .contains("does not accept the username and the password in the section Client");
     }

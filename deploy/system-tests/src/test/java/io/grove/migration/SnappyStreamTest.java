@@ -85,7 +85,7 @@ final class SnappyStreamTest {
         assertThat(read.zxid()).isEqualTo(0x7d1);
         assertThat(read.find("/large").data).isEqualTo(large);
         assertThat(read.find("/large/1999").data).asString(UTF_8).isEqualTo("data 1999");
-        assertThat(progress.get(0)).endsWith("snapshot.800.snappy is cut off");
+        assertThat(progress.get(0)).endsWith("snapshot.800.snappy is truncated");
     }
 
     @Test
@@ -110,6 +110,6 @@ final class SnappyStreamTest {
             }
         }
         assertThat(refused).isPositive();
-        assertThatThrownBy(() -> unpacked(new byte[100])).hasMessage("it is not packed with Snappy");
+        assertThatThrownBy(() -> unpacked(new byte[100])).hasMessage("it is not compressed with Snappy");
     }
 }

@@ -96,10 +96,10 @@ final class VoterSurveyTest {
             try (Source source = new FollowedEnsemble(
                             voters, QuorumAccess.PLAIN, folders, Set.of(2L), new SystemTicker(), lines::add)
                     .start()) {
-                await().atMost(TestEnsemble.LONG).until(() -> lines.toString().contains("which leads"));
+                await().atMost(TestEnsemble.LONG).until(() -> lines.toString().contains("following the leader"));
 
                 assertThat(source.instruction()).startsWith(advice);
-                assertThat(lines.toString().contains(down + " does not count")).isEqualTo(end < 5);
+                assertThat(lines.toString().contains(down + " is ignored")).isEqualTo(end < 5);
             }
         }
     }

@@ -17,19 +17,19 @@ public final class FileFault {
             return failure.getMessage() == null ? failure.toString() : failure.getMessage();
         }
         if (fault instanceof AccessDeniedException) {
-            return "the user of this process has no permission for " + fault.getFile();
+            return "permission denied for " + fault.getFile();
         }
         if (fault instanceof NoSuchFileException) {
             return fault.getFile() + " does not exist";
         }
         if (fault instanceof FileAlreadyExistsException) {
-            return fault.getFile() + " is not a folder, or a link to a folder that does not exist";
+            return fault.getFile() + " is not a directory, or is a link to a directory that does not exist";
         }
         if (fault instanceof DirectoryNotEmptyException) {
-            return fault.getFile() + " is a folder that is not empty";
+            return fault.getFile() + " is a directory that is not empty";
         }
         if (fault instanceof NotDirectoryException) {
-            return fault.getFile() + " is not a folder";
+            return fault.getFile() + " is not a directory";
         }
         return fault.getFile() + ": " + fault.getReason();
     }

@@ -35,7 +35,7 @@ public final class FolderLock implements AutoCloseable {
                             StandardOpenOption.WRITE));
         } catch (IOException e) {
             throw new StartRefusedException(
-                    Reason.NOT_WRITABLE, "data folder " + folder + " cannot be written: " + FileFault.text(e), e);
+                    Reason.NOT_WRITABLE, "data directory " + folder + " cannot be written: " + FileFault.text(e), e);
         }
     }
 
@@ -49,7 +49,7 @@ public final class FolderLock implements AutoCloseable {
         }
         if (lock == null) {
             throw new StartRefusedException(
-                    Reason.FOLDER_IN_USE, "data folder " + folder + " is in use by another process");
+                    Reason.FOLDER_IN_USE, "data directory " + folder + " is in use by another process");
         }
     }
 

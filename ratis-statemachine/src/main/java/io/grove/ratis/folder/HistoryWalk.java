@@ -68,7 +68,7 @@ public final class HistoryWalk {
         if (nearest != null && nearest.mark().zxid() > 0 && isInitial(nearest.mark())) {
             requireTimeline(nearest.mark(), moment);
         }
-        Base base = newest.orElseThrow(() -> gap("the history does not reach back to " + moment, -1));
+        Base base = newest.orElseThrow(() -> gap("the history does not go back to " + moment, -1));
         try (InputStream snapshot = open(base)) {
             sink.begin(base.mark(), snapshot);
         }
@@ -81,8 +81,9 @@ public final class HistoryWalk {
         Mark start = new Mark(restored.index(), restored.zxid(), firstMs, restored.digest());
         if (!start.isWithin(moment)) {
             throw new HistoryException(
-                    "the history does not reach back to " + moment + ": this ensemble was restored or imported, and"
-                            + " its timeline begins at " + start + ". Use --from with a backup of that time",
+                    "the history does not go back to " + moment
+                            + ": this ensemble was restored or imported, and its timeline begins at " + start
+                            + ". Use --from with a backup from that time",
                     start);
         }
     }
@@ -145,7 +146,8 @@ public final class HistoryWalk {
                 if (!advance()) {
                     LogFile file = listing.logOf(next);
                     String what = file == null
-                            ? "the file with log entry " + next + " is missing from the history, or not its own"
+                            ? "the file with log entry " + next
+                                    + " is missing from the history, or belongs to another history"
                             : "log file " + file.path().getFileName() + " is damaged at entry " + next;
                     throw gap(what, next);
                 }

@@ -94,8 +94,8 @@ public final class LogCheck {
             throw new StartRefusedException(
                     Reason.LOG_SHORT,
                     "log in " + logFolder + " ends at entry " + Math.max(end, snapshotIndex)
-                            + ", but this member had all up to " + committedIndex
-                            + ": it has lost what was acknowledged and must not vote again");
+                            + ", but this member had committed entries up to " + committedIndex
+                            + ": it has lost acknowledged writes and must not vote again");
         }
     }
 

@@ -83,8 +83,8 @@ public final class LogFiles {
                     Reason.LOG_GAP,
                     "log in " + logFolder + " begins at entry " + start + ", but "
                             + (snapshotIndex < 0
-                                    ? "there is no snapshot that can be read"
-                                    : "the newest snapshot that can be read ends at " + snapshotIndex)
+                                    ? "there is no readable snapshot"
+                                    : "the newest readable snapshot ends at " + snapshotIndex)
                             + ": entries are missing");
         }
     }
@@ -106,7 +106,7 @@ public final class LogFiles {
                     throw new StartRefusedException(
                             Reason.LOG_GAP,
                             "log file " + file.path() + " does not begin where "
-                                    + before.path().getFileName() + " ends: a file is missing, or is there twice");
+                                    + before.path().getFileName() + " ends: a file is missing or duplicated");
                 }
             }
             sound.add(file);

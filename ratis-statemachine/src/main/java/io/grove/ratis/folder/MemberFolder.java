@@ -130,7 +130,7 @@ public final class MemberFolder {
         try {
             change.make();
         } catch (IOException e) {
-            throw new UncheckedIOException("the marker of the data folder cannot be written", e);
+            throw new UncheckedIOException("the data directory's marker file cannot be written", e);
         }
     }
 

@@ -50,7 +50,7 @@ public record MemberMemory(
         }
         Optional<MemberMemory> memory = parse(new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1));
         if (memory.isEmpty()) {
-            LOG.warn("event=memory_damaged file={}: the log, the term and the vote are not compared with it", file);
+            LOG.warn("event=memory_damaged file={}: the log, term and vote cannot be checked against this file", file);
         }
         return memory.orElse(NOTHING);
     }

@@ -48,8 +48,9 @@ public final class MemberNote {
         } catch (IOException | IllegalArgumentException e) {
             throw new StartRefusedException(
                     StartRefusedException.Reason.UNUSABLE_DATA,
-                    "the data folder is empty, and file " + file + " with the other members cannot be read: name them"
-                            + " in members, and delete the file",
+                    "the data directory is empty, and file " + file
+                            + ", which lists the other members, cannot be read: list them in the members setting, and"
+                            + " delete the file",
                     e);
         }
     }
@@ -67,8 +68,8 @@ public final class MemberNote {
             }
         } catch (IOException e) {
             LOG.warn(
-                    "event=members_not_noted file={} reason=\"{}\": set bootstrap=false, or name all members in"
-                            + " members, so that this member never begins a second ensemble",
+                    "event=members_not_noted file={} reason=\"{}\": set bootstrap=false, or list all members in the"
+                            + " members setting, so that this member never bootstraps a second ensemble",
                     file,
                     FileFault.text(e));
         }

@@ -29,9 +29,10 @@ public final class Quarantine {
         if (isOn(folder)) {
             throw new StartRefusedException(
                     Reason.DIVERGED,
-                    "data folder " + folder + " is of a member whose state differed from the others' (file " + FILE
-                            + " says how): remove the member and add it again with an empty data folder, or delete the"
-                            + " file to try again with what is there");
+                    "data directory " + folder + " belongs to a member whose state diverged from the others' (see file "
+                            + FILE
+                            + "): remove the member and add it again with an empty data directory, or delete the file"
+                            + " to retry with the existing data");
         }
     }
 }

@@ -47,7 +47,7 @@ public record RatisSettings(
         require(!listenHost.isBlank(), "listen host is empty");
         require(
                 !storage.bootstrap() || GROUP_SIZES.contains(members.size()),
-                members.size() + " members: an ensemble begins with 1, 3 or 5");
+                members.size() + " members: a new ensemble needs 1, 3 or 5");
         Set<MemberId> ids = new HashSet<>();
         Set<String> addresses = new HashSet<>();
         for (Member member : members) {

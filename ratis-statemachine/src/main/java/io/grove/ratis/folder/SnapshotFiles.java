@@ -257,7 +257,7 @@ public final class SnapshotFiles {
         List<Path> movedAway = entries(groupFolder, "sm.tmp");
         if (!movedAway.isEmpty() && !Files.exists(snapshots)) {
             Path last = movedAway.get(movedAway.size() - 1);
-            LOG.warn("event=snapshots_restored folder={}: those of the leader were not in place yet", last);
+            LOG.warn("event=snapshots_restored folder={}: the leader's snapshot was not fully installed", last);
             DurableFiles.rename(last, snapshots);
         }
         for (Path left : entries(groupFolder, "sm.tmp")) {

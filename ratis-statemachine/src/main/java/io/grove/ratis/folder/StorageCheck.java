@@ -77,10 +77,10 @@ public final class StorageCheck {
             term = Long.parseLong(values.getProperty("term", ""));
             votedFor = values.getProperty("votedFor");
         } catch (IllegalArgumentException e) {
-            throw damaged(file, "says no term");
+            throw damaged(file, "contains no term");
         }
         if (votedFor == null || term < 0) {
-            throw damaged(file, "says no term, or no vote");
+            throw damaged(file, "lacks the term or the vote");
         }
         boolean hasOtherVote = term == memory.term()
                 && !memory.votedFor().isEmpty()
@@ -88,8 +88,8 @@ public final class StorageCheck {
         if (term < memory.term() || hasOtherVote) {
             throw damaged(
                     file,
-                    "says term " + term + " and vote '" + votedFor + "', but this member was in term " + memory.term()
-                            + " and voted for '" + memory.votedFor() + "'");
+                    "contains term " + term + " and vote '" + votedFor + "', but this member was in term "
+                            + memory.term() + " and voted for '" + memory.votedFor() + "'");
         }
     }
 
@@ -101,7 +101,7 @@ public final class StorageCheck {
     private void beginNewTerm(Path file) throws IOException {
         long term = memory.term() + TERMS_SKIPPED;
         LOG.warn(
-                "event=term_and_vote_lost file={} new_term={}: the file was empty, as a full disk leaves it",
+                "event=term_and_vote_lost file={} new_term={}: the file was empty, which a full disk can cause",
                 file,
                 term);
         String text = "term=" + term + "\nvotedFor=\n";
@@ -118,7 +118,7 @@ public final class StorageCheck {
         }
         byte[] bytes = Files.readAllBytes(file);
         if (bytes.length == 0 && memory.configurationIndex() >= 0) {
-            LOG.warn("event=member_list_restored file={}: it was empty, as a full disk leaves it", file);
+            LOG.warn("event=member_list_restored file={}: the file was empty, which a full disk can cause", file);
             DurableFiles.replace(file, Base64.getDecoder().decode(memory.configuration()));
             return;
         }
@@ -128,7 +128,7 @@ public final class StorageCheck {
             return;
         }
         if (!isKnown(bytes) && !isNewer(bytes)) {
-            throw damaged(file, "does not say what it said who the members are");
+            throw damaged(file, "no longer contains the member list that was written to it");
         }
     }
 

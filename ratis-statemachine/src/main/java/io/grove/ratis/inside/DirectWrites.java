@@ -61,7 +61,7 @@ public final class DirectWrites {
                     .getField("DIRECT")
                     .get(null);
         } catch (ReflectiveOperationException e) {
-            throw new UnsupportedOperationException("this Java has no direct writes", e);
+            throw new UnsupportedOperationException("this JVM does not support direct I/O", e);
         }
     }
 

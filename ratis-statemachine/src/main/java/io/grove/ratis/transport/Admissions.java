@@ -103,13 +103,13 @@ public final class Admissions {
         long self = own.getAsLong();
         if (fields.hasField(RECEIVER) && self >= 0 && number(fields, RECEIVER) != self) {
             throw new IOException("this is not the member that was added as " + division.getId()
-                    + ": its data folder is of another one with the same id");
+                    + ": its data directory belongs to another member with the same id");
         }
         if (fields.hasField(SENDER)) {
             RaftPeerId sender = RaftPeerId.valueOf(head.getRequestorId());
             // A larger number belongs to a member that was added after everything that this member has received.
             if (number(fields, SENDER) < listed(division, sender)) {
-                throw new IOException("member " + sender + " was replaced by another one with the same id");
+                throw new IOException("member " + sender + " was replaced by another member with the same id");
             }
         }
     }

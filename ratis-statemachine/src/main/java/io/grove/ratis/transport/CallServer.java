@@ -196,7 +196,7 @@ final class CallServer {
     private void serveStream(byte[] greeting, Link link) throws IOException {
         Optional<MemberStreams.Service> service = acceptor.serviceFor(greeting);
         if (service.isEmpty()) {
-            send(null, new IOException("this member takes no stream of the sender"), link);
+            send(null, new IOException("this member accepts no stream from the sender"), link);
             return;
         }
         link.out().write(Frame.encode(Frame.ANSWER, new byte[0]));

@@ -42,7 +42,7 @@ final class Dialer {
             String reason = TlsFailure.reason(e);
             security.failed(host, reason);
             if (security.mode() == Mode.REQUIRED) {
-                throw new IOException("no TLS with " + host + ": " + reason, e);
+                throw new IOException("TLS with " + host + " failed: " + reason, e);
             }
             return plain(address, timeoutMs);
         } catch (RuntimeException e) {
@@ -60,7 +60,7 @@ final class Dialer {
         // The other side verifies last, so a handshake that succeeded here may still have failed there.
         Frame welcome = Frame.read(new DataInputStream(link.in()), Entrance.WELCOME_BYTES_MAX);
         if (welcome.code() != Frame.ANSWER) {
-            throw new SSLException("it refuses this member: " + new String(welcome.body(), StandardCharsets.UTF_8));
+            throw new SSLException("it rejects this member: " + new String(welcome.body(), StandardCharsets.UTF_8));
         }
         return link;
     }

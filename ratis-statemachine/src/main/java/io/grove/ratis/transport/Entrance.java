@@ -52,12 +52,12 @@ final class Entrance {
             return secured(channel, from, source, first.array());
         }
         if (first.getInt(0) != Frame.MAGIC) {
-            security.refused(from, "it is no member");
+            security.refused(from, "it is not a member");
             return null;
         }
         if (security.mode() == Mode.REQUIRED) {
-            security.refused(from, "it speaks plain text, and peer.tls.mode is required here");
-            refuse(new Link(channel), "this member speaks TLS only, see peer.tls.mode");
+            security.refused(from, "it uses plaintext, but peer.tls.mode is required here");
+            refuse(new Link(channel), "this member accepts only TLS, see peer.tls.mode");
             return null;
         }
         return new Link(channel);
@@ -66,7 +66,7 @@ final class Entrance {
     private @Nullable Link secured(SocketChannel channel, SocketAddress from, TlsRecords.Source source, byte[] first)
             throws IOException {
         if (security.mode() == Mode.OFF) {
-            security.refused(from, "it speaks TLS, and peer.tls.mode is off here");
+            security.refused(from, "it uses TLS, but peer.tls.mode is off here");
             return null;
         }
         SSLEngine engine = security.context().createSSLEngine();

@@ -85,7 +85,7 @@ record Frame(int code, byte[] body) {
 
     private static int checkLength(int length, int bytesMax) throws IOException {
         if (length < 0 || length > bytesMax) {
-            throw new IOException("a message of " + length + " bytes, where at most " + bytesMax + " are taken");
+            throw new IOException("a message has " + length + " bytes; the limit is " + bytesMax);
         }
         return length;
     }

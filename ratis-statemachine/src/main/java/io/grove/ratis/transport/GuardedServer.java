@@ -331,7 +331,7 @@ final class GuardedServer implements RaftServerProtocol, RaftServerAsynchronousP
         votes.leaderHeard(division, request.getLeaderTerm());
         TermIndex last = TermIndex.valueOf(request.getSnapshotChunk().getTermIndex());
         if (division.getStateMachine().getLifeCycleState() == LifeCycle.State.PAUSED) {
-            throw new IOException("the snapshot before is still being loaded");
+            throw new IOException("the previous snapshot is still being loaded");
         }
         if (last.equals(division.getRaftLog().getTermIndex(last.getIndex()))) {
             commit(division, last, request);

@@ -78,7 +78,7 @@ final class Link implements Closeable {
         return room -> {
             long leftMs = maxMs - begin.elapsedTimeMs();
             if (leftMs <= 0) {
-                throw new SocketTimeoutException("not within " + maxMs + " ms");
+                throw new SocketTimeoutException("timed out after " + maxMs + " ms");
             }
             socket.setSoTimeout((int) leftMs);
             return source.read(room);

@@ -49,12 +49,12 @@ final class PeerAddress {
         } catch (ExecutionException | TimeoutException notFound) {
             InetSocketAddress last = known;
             if (last == null) {
-                throw new UnknownHostException("the host " + name.host() + " is not known");
+                throw new UnknownHostException("host " + name.host() + " cannot be resolved");
             }
             return last;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the host " + name.host() + " is not known yet");
+            throw new InterruptedIOException("host " + name.host() + " has not been resolved yet");
         }
     }
 

@@ -89,7 +89,7 @@ final class RaftAnswers implements CallServer.Answers {
         if (part.getRequestIndex() == 0) {
             snapshotId = part.getRequestId();
         } else if (!part.getRequestId().equals(snapshotId)) {
-            throw new IOException("a part of a snapshot of which the first is missing");
+            throw new IOException("a snapshot chunk arrived without the first chunk");
         }
         InstallSnapshotReplyProto reply = server.installSnapshot(request);
         if (part.getDone() && reply.getResult() == InstallSnapshotResult.SUCCESS) {

@@ -134,7 +134,7 @@ final class SnapshotTransfer {
                 LOG.info("event=snapshot_transfer_completed peer={} index={}", follower.getId(), index);
             }
             case NOT_LEADER -> throw newerTerm.apply(reply.getTerm());
-            default -> throw new IOException("snapshot refused: " + reply.getResult());
+            default -> throw new IOException("snapshot rejected: " + reply.getResult());
         }
     }
 }

@@ -75,7 +75,7 @@ final class TlsRecords {
                     throw new EOFException("the connection was closed");
                 }
             }
-            default -> throw new EOFException("the handshake was ended");
+            default -> throw new EOFException("the handshake was aborted");
         }
     }
 

@@ -44,7 +44,7 @@ final class Votes {
             if (!division.getInfo().isAlive()
                     || division.getStateMachine().getLifeCycleState() != LifeCycle.State.RUNNING) {
                 // While a snapshot is loaded, Ratis reports the end of the snapshot before as the end of its log.
-                throw new IOException("member " + division.getId() + " stops, or loads a snapshot");
+                throw new IOException("member " + division.getId() + " is stopping or loading a snapshot");
             }
             RaftConfiguration list = division.getRaftConf();
             boolean areVoters = Candidacy.isVoter(list, candidate) && Candidacy.isVoter(list, division.getId());

@@ -32,7 +32,7 @@ class RatisSettingsTest {
     void groupBeginsWithOneThreeOrFiveMembers(int size) {
         assertThatThrownBy(() -> settings("c", "n1", members(size)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage(size + " members: an ensemble begins with 1, 3 or 5");
+                .hasMessage(size + " members: a new ensemble needs 1, 3 or 5");
     }
 
     @Test

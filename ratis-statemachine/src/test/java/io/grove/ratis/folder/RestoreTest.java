@@ -143,7 +143,7 @@ class RestoreTest {
             group.restoreFrom = Files.write(folder.resolve("flipped"), flipped);
             assertRefused(group, Reason.BAD_BACKUP, "damaged");
             group.restoreFrom = Files.write(folder.resolve("cut"), Arrays.copyOf(good, good.length - 1));
-            assertRefused(group, Reason.BAD_BACKUP, "cut off");
+            assertRefused(group, Reason.BAD_BACKUP, "truncated");
             group.restoreFrom = Files.write(folder.resolve("newer"), newer);
             assertRefused(group, Reason.BAD_BACKUP, "feature level");
 

@@ -41,6 +41,6 @@ class PeerAddressTest {
     void aNameThatWasNeverFoundIsAnError() {
         answer.set(CompletableFuture.failedFuture(new UnknownHostException()));
 
-        assertThatThrownBy(() -> address.get(20_000)).hasMessage("the host member is not known");
+        assertThatThrownBy(() -> address.get(20_000)).hasMessage("host member cannot be resolved");
     }
 }

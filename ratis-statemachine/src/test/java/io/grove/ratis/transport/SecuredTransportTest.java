@@ -55,8 +55,8 @@ class SecuredTransportTest extends TransportTest {
     void plainTextIsToldWhyItIsRefused() throws Exception {
         try (PeerConnection connection = connect(PeerTls.OFF, server())) {
             assertThatThrownBy(() -> connection.ask(RaftCall.REQUEST_VOTE, REQUEST, TIMEOUT_MS))
-                    .hasMessageContaining("this member speaks TLS only");
-            assertThat(own.refusedNext()).contains("it speaks plain text");
+                    .hasMessageContaining("this member accepts only TLS");
+            assertThat(own.refusedNext()).contains("it uses plaintext");
         }
     }
 
@@ -66,8 +66,8 @@ class SecuredTransportTest extends TransportTest {
         CallServer there = start(off);
         try {
             assertThatThrownBy(() -> connect(own, there))
-                    .hasMessageContaining("it ended the connection in the handshake");
-            assertThat(off.refusedNext()).contains("it speaks TLS");
+                    .hasMessageContaining("it closed the connection during the handshake");
+            assertThat(off.refusedNext()).contains("it uses TLS");
         } finally {
             there.close();
         }
@@ -86,7 +86,7 @@ class SecuredTransportTest extends TransportTest {
     @Test
     void theAuthorityHasToBeTheSameOnBothSides() throws Exception {
         TestTls stranger = TestTls.first(Mode.REQUIRED);
-        assertThatThrownBy(() -> connect(stranger, server())).hasMessageContaining("no TLS with 127.0.0.1");
+        assertThatThrownBy(() -> connect(stranger, server())).hasMessageContaining("TLS with 127.0.0.1 failed");
         assertThat(own.refusedNext()).isNotEmpty();
     }
 

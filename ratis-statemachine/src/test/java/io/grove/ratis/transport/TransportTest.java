@@ -247,9 +247,9 @@ class TransportTest {
 
     @Test
     void aStreamIsRefusedUnlessItsGreetingIsAccepted() {
-        assertThatThrownBy(() -> openStream("m2")).hasMessageContaining("takes no stream");
+        assertThatThrownBy(() -> openStream("m2")).hasMessageContaining("accepts no stream");
         echoFor("m2");
-        assertThatThrownBy(() -> openStream("m9")).hasMessageContaining("takes no stream");
+        assertThatThrownBy(() -> openStream("m9")).hasMessageContaining("accepts no stream");
     }
 
     @Test

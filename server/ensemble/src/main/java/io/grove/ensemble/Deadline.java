@@ -51,7 +51,7 @@ public record Deadline(long startNanos, long endNanos) {
                 return value.get();
             }
             if (last) {
-                throw new TimeoutException(what + ": not within " + seconds(elapsed()));
+                throw new TimeoutException(what + ": timed out after " + seconds(elapsed()));
             }
             pause(POLL);
         }

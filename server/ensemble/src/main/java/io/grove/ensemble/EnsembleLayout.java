@@ -139,7 +139,7 @@ public record EnsembleLayout(
                 .boxed()
                 .toList();
         if (free.size() < count) {
-            throw new IllegalStateException("no " + count + " free ports");
+            throw new IllegalStateException("cannot find " + count + " free ports");
         }
         return free;
     }

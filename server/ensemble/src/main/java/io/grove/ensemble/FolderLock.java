@@ -24,7 +24,7 @@ final class FolderLock implements AutoCloseable {
                     folder.resolve("ensemble.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             if (tryLock(channel) == null) {
                 channel.close();
-                throw new EnsembleException("the folder " + folder + " is in use by another `grove up`");
+                throw new EnsembleException("the directory " + folder + " is in use by another `grove up`");
             }
             return new FolderLock(channel);
         } catch (IOException e) {

@@ -91,8 +91,8 @@ public final class LocalEnsemble implements AutoCloseable {
         for (MemberPorts member : layout.members()) {
             for (int port : member.all()) {
                 if (!EnsembleLayout.isFree(port)) {
-                    throw new EnsembleException("port " + port + ", which " + member.id() + " needs, is in use:"
-                            + " does another ensemble run? (--base-port)");
+                    throw new EnsembleException("port " + port + ", which " + member.id()
+                            + " needs, is in use: is another ensemble running? (--base-port)");
                 }
             }
         }
@@ -137,7 +137,7 @@ public final class LocalEnsemble implements AutoCloseable {
                 "member " + id + " waiting to be added",
                 () -> !process.isAlive() || !survey.statuses(List.of(id)).isEmpty());
         if (!process.isAlive()) {
-            throw new EnsembleException(id + " has ended: " + process.lastWords());
+            throw new EnsembleException(id + " has exited: " + process.lastWords());
         }
     }
 
@@ -215,7 +215,7 @@ public final class LocalEnsemble implements AutoCloseable {
         ChildProcess process = processes.get(missing.getKey());
         return process == null || !missing.getValue().equals(MemberSurvey.NO_ANSWER)
                 ? ""
-                : " (has used " + process.processorTime().toSeconds() + " s of processor time)";
+                : " (has used " + process.processorTime().toSeconds() + " s of CPU time)";
     }
 
     /**
@@ -241,8 +241,8 @@ public final class LocalEnsemble implements AutoCloseable {
                 }
             }
             if (last) {
-                throw new TimeoutException(
-                        "all members at one zxid: not within " + seconds(deadline.elapsed()) + "; seen " + zxids());
+                throw new TimeoutException("all members at one zxid: timed out after " + seconds(deadline.elapsed())
+                        + "; seen " + zxids());
             }
             deadline.pause(Duration.ofMillis(50));
         }
@@ -263,7 +263,7 @@ public final class LocalEnsemble implements AutoCloseable {
             } catch (TimeoutException e) {
                 refuseIfDead();
                 if (deadline.isOver()) {
-                    throw new TimeoutException(what + ": not within " + seconds(deadline.elapsed()));
+                    throw new TimeoutException(what + ": timed out after " + seconds(deadline.elapsed()));
                 }
             }
         }
@@ -272,7 +272,7 @@ public final class LocalEnsemble implements AutoCloseable {
     private void refuseIfDead() throws EnsembleException {
         for (ChildProcess process : processes.values()) {
             if (!process.isAlive()) {
-                throw new EnsembleException(process.name() + " has ended: " + process.lastWords());
+                throw new EnsembleException(process.name() + " has exited: " + process.lastWords());
             }
         }
     }

@@ -115,7 +115,7 @@ final class MemberSurvey implements AutoCloseable {
             if (status == null) {
                 missing.put(id, NO_ANSWER);
             } else if (status.raft().leader().isEmpty()) {
-                missing.put(id, "knows no leader yet");
+                missing.put(id, "has no leader yet");
             } else if (!status.notReady().isEmpty()) {
                 missing.put(id, status.notReady());
             } else if (!agree) {

@@ -40,8 +40,8 @@ record StartupMonitor(Duration stillMax, Duration reportEvery, Consumer<String> 
             if (seen.addAll(now)) {
                 still = Deadline.after(stillMax);
             } else if (isStill) {
-                throw new TimeoutException("not ready after " + seconds(begun.elapsed())
-                        + ", and nothing has moved for " + seconds(stillMax) + ": " + what);
+                throw new TimeoutException("not ready after " + seconds(begun.elapsed()) + ", with no progress for "
+                        + seconds(stillMax) + ": " + what);
             }
             if (report.isOver()) {
                 reporter.accept("Waiting for " + seconds(begun.elapsed()) + ": " + what);

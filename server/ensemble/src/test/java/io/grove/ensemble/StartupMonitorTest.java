@@ -32,7 +32,7 @@ class StartupMonitorTest {
         assertThatThrownBy(() -> monitor.await(
                         () -> List.of("m1 follows " + (begun.elapsed().toMillis() / 100 % 2 == 0 ? "m2" : "m3"))))
                 .isInstanceOf(TimeoutException.class)
-                .hasMessageContaining("nothing has moved")
+                .hasMessageContaining("with no progress")
                 .hasMessageContaining("m1 follows");
     }
 }

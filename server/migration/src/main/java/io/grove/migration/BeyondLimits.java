@@ -32,7 +32,7 @@ final class BeyondLimits {
     void check(String path, ForeignZnode znode) {
         int bytes = znode.data == null ? 0 : znode.data.length;
         if (bytes > RequestSizes.DATA_BYTES_MAX) {
-            refuse(path, "has " + bytes + " bytes of data, more than any setting lets a client write");
+            refuse(path, "has " + bytes + " bytes of data, more than a client can write with any setting");
         } else if (bytes + path.getBytes(StandardCharsets.UTF_8).length + REQUEST_BYTES > requestBytesMax) {
             neededBytes = Math.max(neededBytes, Math.max(1, bytes));
             findings.add(new Finding(
@@ -40,7 +40,7 @@ final class BeyondLimits {
         }
         checkPath(path);
         if (znode.acl.isEmpty()) {
-            refuse(path, "has a lost or empty ACL, so only a superuser can use it: give it one with 'grove acl set'");
+            refuse(path, "has a lost or empty ACL, so only a superuser can use it: set one with 'grove acl set'");
         } else if (!ForeignTree.OPEN.equals(znode.acl)) {
             checkList(path, ImportedState.acl(znode.acl).entries());
         }
@@ -51,12 +51,12 @@ final class BeyondLimits {
         try {
             names = new ZnodePath(path).depth();
         } catch (IllegalArgumentException invalid) {
-            refuse(path, "can't be a znode of Grove: " + invalid.getMessage());
+            refuse(path, "is not a valid znode in Grove: " + invalid.getMessage());
             return;
         }
         int namesMax = Math.min(Request.PATH_NAMES_MAX, Request.ANCESTOR_CHARS_MAX / path.length());
         if (names > namesMax) {
-            refuse(path, "has " + names + " names; a client can create a path of this length with at most " + namesMax);
+            refuse(path, "has " + names + " segments; the limit for a path of this length is " + namesMax);
         }
     }
 
@@ -64,14 +64,14 @@ final class BeyondLimits {
         if (entries.size() > AclSchemes.ENTRIES_MAX) {
             refuse(
                     path,
-                    "has a list of " + entries.size() + " entries; a client can set at most " + AclSchemes.ENTRIES_MAX);
+                    "has an ACL of " + entries.size() + " entries; a client can set at most " + AclSchemes.ENTRIES_MAX);
         }
         entries.stream()
                 .filter(entry -> !AclSchemes.isValid(entry.identity(), true))
                 .map(entry -> entry.identity().scheme())
                 .distinct()
-                .forEach(scheme ->
-                        refuse(path, "has a list with an entry of the scheme " + scheme + " that no client can set"));
+                .forEach(
+                        scheme -> refuse(path, "has an ACL entry of the scheme " + scheme + " that no client can set"));
     }
 
     private void refuse(String path, String why) {
@@ -111,7 +111,7 @@ final class BeyondLimits {
                     .map(setting -> setting.getKey() + "=" + setting.getValue())
                     .collect(Collectors.joining(
                             " ",
-                            "give the members ",
+                            "configure the members with ",
                             heapMib == 0 ? "" : ", and GROVE_HEAP=" + heapMib + "m or more")));
         }
         return all;

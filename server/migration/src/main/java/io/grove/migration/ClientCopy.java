@@ -104,10 +104,10 @@ final class ClientCopy {
             }
         }
         if (unreadable.count > 0) {
-            throw new Refusal("znodes that this client may not read, so that all below them is unknown too: "
-                    + unreadable + ". Give the credentials of a superuser with --auth-file or --jaas-file");
+            throw new Refusal("znodes that this client may not read, so their subtrees are unknown too: " + unreadable
+                    + ". Pass a superuser's credentials with --auth-file or --jaas-file");
         }
-        progress.accept("read " + tree.count() + " znodes of " + session.server());
+        progress.accept("read " + tree.count() + " znodes from " + session.server());
         sync(top.value());
         tree.walk((path, znode) -> {
             String name = path.isEmpty() ? "/" : path;
@@ -117,8 +117,8 @@ final class ClientCopy {
         });
         session.finish();
         if (changed.count > 0 && !allowsChanges) {
-            throw new Refusal("znodes that changed while the tree was read: " + changed + ". Stop what writes, or say"
-                    + " --allow-changes for a copy that the tree may never have been like");
+            throw new Refusal("znodes that changed while the tree was read: " + changed
+                    + ". Stop the writers, or pass --allow-changes to accept a copy that may be inconsistent");
         }
         tree.seen(session.zxid());
         tree.walk(this::convert);
@@ -204,7 +204,7 @@ final class ClientCopy {
             List<ACL> list = listOf(answer);
             for (ACL entry : list) {
                 if (entry.getId().getScheme() == null) {
-                    throw new IOException("it shows a list without a scheme at " + path);
+                    throw new IOException("it returned an ACL entry without a scheme at " + path);
                 }
                 entry.getId().setId(Objects.requireNonNullElse(entry.getId().getId(), ""));
             }
@@ -271,14 +271,14 @@ final class ClientCopy {
         steps.push(() -> readNext(prefix, names));
         try {
             if (name == null || name.isEmpty() || name.contains("/")) {
-                throw new IllegalArgumentException("it is no name");
+                throw new IllegalArgumentException("it is not a valid name");
             }
             ZnodePath path = new ZnodePath(prefix + name);
             if (!path.equals(SystemPaths.CONFIG)) { // The new ensemble writes its own.
                 readList(path.value());
             }
         } catch (IllegalArgumentException e) {
-            throw new Refusal("Grove can't have the znode " + prefix + name + ": " + e.getMessage());
+            throw new Refusal("Grove can't store the znode " + prefix + name + ": " + e.getMessage());
         }
     }
 
@@ -348,17 +348,18 @@ final class ClientCopy {
     }
 
     private void remark(ZnodePath top) {
-        remarks.add("a client can't see which znodes are containers or have a time to live: such znodes have become"
-                + " persistent");
+        remarks.add("a client can't see which znodes are containers or have a TTL: such znodes have become persistent");
         if (isKeeper) {
             remarks.add("this is ClickHouse Keeper: /keeper is left out, and sequence numbers continue after a gap");
         }
         if (!top.isRoot()) {
-            remarks.add("the znodes above " + top + " are not copied: they are empty, and open to all");
+            remarks.add("the znodes above " + top + " are not copied: they are created empty, with an open ACL");
         }
         if (masked.count > 0) {
-            remarks.add("znodes whose lists lack the hashes of passwords, which only a client with ADMIN sees; these"
-                    + " users have lost their access: " + masked);
+            remarks.add(
+                    "znodes whose ACLs lack the password hashes, which only a client with ADMIN can see; these users"
+                            + " have lost their access: "
+                            + masked);
         }
         if (changed.count > 0) {
             remarks.add("znodes that changed while the tree was read: " + changed);

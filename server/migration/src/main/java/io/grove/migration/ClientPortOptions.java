@@ -29,11 +29,11 @@ import picocli.CommandLine.Option;
 final class ClientPortOptions {
     @Option(
             names = "--client-port",
-            description = "FROM is a client's HOST:PORT,...[/chroot], of a hosted ZooKeeper or of ClickHouse Keeper."
-                    + " Containers and znodes with a time to live become persistent.")
+            description = "Reads FROM as a client: HOST:PORT,...[/chroot] of a hosted ZooKeeper or ClickHouse Keeper."
+                    + " Containers and TTL znodes become persistent.")
     private boolean isChosen;
 
-    @Option(names = "--allow-changes", description = "With --client-port: accepts a tree that changes meanwhile.")
+    @Option(names = "--allow-changes", description = "With --client-port: allows concurrent changes.")
     private boolean allowsChanges;
 
     @Option(
@@ -45,28 +45,28 @@ final class ClientPortOptions {
     @Option(
             names = "--jaas-file",
             paramLabel = "FILE",
-            description = "With --client-port: logs in with SASL, as the section Client of this file says.")
+            description = "With --client-port: logs in with SASL, using the Client section of this file.")
     private @Nullable Path jaasFile;
 
-    @Option(names = "--tls", description = "With --client-port: TLS, with the authorities that Java trusts.")
+    @Option(names = "--tls", description = "With --client-port: uses TLS, with the JVM's default CAs.")
     private boolean hasTls;
 
     @Option(
             names = "--tls-ca",
             paramLabel = "FILE",
-            description = "With --client-port: TLS, with the authorities in this file: PEM, DER, PKCS #12 or JKS.")
+            description = "With --client-port: uses TLS, with the CAs in this file: PEM, DER, PKCS #12 or JKS.")
     private @Nullable Path authority;
 
-    @Option(names = "--tls-cert", paramLabel = "FILE", description = "Certificate to show, or a key store.")
+    @Option(names = "--tls-cert", paramLabel = "FILE", description = "Client certificate, or a key store.")
     private @Nullable Path certificate;
 
-    @Option(names = "--tls-key", paramLabel = "FILE", description = "Its private key, if that has a file of its own.")
+    @Option(names = "--tls-key", paramLabel = "FILE", description = "Private key, if it is in a separate file.")
     private @Nullable Path key;
 
-    @Option(names = "--tls-ca-password-file", paramLabel = "FILE", description = "Has the trust store's password.")
+    @Option(names = "--tls-ca-password-file", paramLabel = "FILE", description = "Trust store password file.")
     private @Nullable Path authorityPassword;
 
-    @Option(names = "--tls-key-password-file", paramLabel = "FILE", description = "Has the key's password.")
+    @Option(names = "--tls-key-password-file", paramLabel = "FILE", description = "Key password file.")
     private @Nullable Path keyPassword;
 
     boolean isChosen() {
@@ -95,7 +95,7 @@ final class ClientPortOptions {
         SaslLogin login = jaasFile == null ? null : SaslLogin.read(jaasFile, "Client");
         Dialer dialer = dialer();
         String service = System.getProperty("zookeeper.sasl.client.username", "zookeeper");
-        IOException problem = new IOException("no server has given its tree");
+        IOException problem = new IOException("the tree could not be read from any server");
         for (InetSocketAddress server : servers) {
             String name = server.getHostString() + ":" + server.getPort();
             try (Socket socket = dialer.connect(server, ClientSession.TIMEOUT_MS)) {
@@ -167,10 +167,10 @@ final class ClientPortOptions {
             return "it has not answered for " + ClientSession.TIMEOUT_MS / 1000 + " s";
         }
         if (failure instanceof EOFException || failure instanceof SocketException || failure instanceof SSLException) {
-            return "it has hung up, as a server does that has no leader or "
-                    + (dialer.hasTls() ? "wants another certificate (--tls-cert)" : "wants TLS (--tls, --tls-ca)");
+            return "it hung up, so it probably has no leader or "
+                    + (dialer.hasTls() ? "needs another certificate (--tls-cert)" : "needs TLS (--tls, --tls-ca)");
         }
         boolean mayBeTls = failure instanceof ProtocolException && !dialer.hasTls();
-        return failure.getMessage() + (mayBeTls ? ", or it wants TLS (--tls, --tls-ca)" : "");
+        return failure.getMessage() + (mayBeTls ? ", or it needs TLS (--tls, --tls-ca)" : "");
     }
 }

@@ -79,7 +79,7 @@ final class ClientSession {
         write(ByteBuffer.allocate(45).putInt(12, TIMEOUT_MS).putInt(24, 16).array());
         ByteBuffer answer = ByteBuffer.wrap(frame(64));
         if (answer.getInt() != 0 || answer.getInt() <= 0) {
-            throw new IOException("it opens no session");
+            throw new IOException("it did not open a session");
         }
     }
 
@@ -111,7 +111,7 @@ final class ClientSession {
             for (int round = 0; round < SASL_ROUNDS_MAX; round++) {
                 byte[] challenge = challenge(token, login);
                 if (round == 0 && challenge.length == 0) {
-                    throw new AccessRefused(server + " has no SASL: leave out --jaas-file", null);
+                    throw new AccessRefused(server + " does not use SASL: omit --jaas-file", null);
                 }
                 if (attempt.isComplete()) {
                     return;
@@ -141,8 +141,8 @@ final class ClientSession {
     IOException unexpected(int error, String path) {
         return error == AUTH_REQUIRED || error == AUTH_FAILED
                 ? new AccessRefused(
-                        server + " serves only clients that have logged in: give --auth-file or --jaas-file", null)
-                : new IOException("it answers a read of " + path + " with the error " + error);
+                        server + " serves only authenticated clients: pass --auth-file or --jaas-file", null)
+                : new IOException("reading " + path + " failed with the error " + error);
     }
 
     /** Sends a request whose answer will have about this size. Handles earlier answers until there is room for it. */
@@ -223,7 +223,7 @@ final class ClientSession {
         out.flush();
         int length = in.readInt();
         if (length < 16 || length > bytesMax) {
-            throw new ProtocolException("it does not speak the protocol of ZooKeeper's clients");
+            throw new ProtocolException("it does not use the ZooKeeper client protocol");
         }
         byte[] frame = in.readNBytes(length);
         if (frame.length < length) {

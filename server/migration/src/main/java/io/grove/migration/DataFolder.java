@@ -36,8 +36,8 @@ final class DataFolder {
         if (newest == null && (logs == null || !beginAtFirst(snapshots, logs))) {
             throw new IOException(
                     files(snapshots, SNAPSHOT).isEmpty()
-                            ? "there is no snapshot of ZooKeeper in " + snapshots
-                            : "no snapshot in " + snapshots + " is whole");
+                            ? "there is no ZooKeeper snapshot in " + snapshots
+                            : "no snapshot in " + snapshots + " is intact");
         }
         ForeignTree tree = newest == null ? ForeignTree.initial() : newest;
         if (logs == null) {
@@ -57,8 +57,9 @@ final class DataFolder {
             skipped.removeIf(one -> one == zxid || (isEpochStart(one) && one < zxid));
         });
         if (last == 0 || last < begin) {
-            throw new IOException("there are no logs in " + logs + " that reach the snapshot: name the dataLogDir"
-                    + " (--logs, or in zoo.cfg), or import with --snapshot-only if all later writes may be missing");
+            throw new IOException("no logs in " + logs
+                    + " go back to the snapshot: specify the dataLogDir (--logs, or in zoo.cfg), or import"
+                    + " with --snapshot-only if you can accept losing all later writes");
         }
         if (skipped.higher(begin) != null) {
             throw new IOException("the snapshot at zxid 0x" + Long.toHexString(skipped.higher(begin)) + " is damaged,"
@@ -152,7 +153,7 @@ final class DataFolder {
                 progress.accept("read " + file + ": " + tree.count() + " znodes");
                 return tree;
             } catch (IOException damaged) {
-                progress.accept("passed over " + file + ": " + damaged.getMessage());
+                progress.accept("skipped " + file + ": " + damaged.getMessage());
             }
         }
         return null;

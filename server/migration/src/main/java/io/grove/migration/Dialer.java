@@ -74,7 +74,7 @@ final class Dialer {
             SSLContext context = context("TLS", own, trusted);
             return new Dialer(context, context.getDefaultSSLParameters(), true, false);
         } catch (GeneralSecurityException e) {
-            throw new IOException("the files for TLS can't be used: " + e.getMessage(), e);
+            throw new IOException("the TLS files can't be used: " + e.getMessage(), e);
         }
     }
 
@@ -138,15 +138,16 @@ final class Dialer {
             throw new AccessRefused(
                     e.getCause() instanceof CertificateException
                             ? "the certificate of " + server + " is not trusted: " + AccessRefused.reason(e)
-                            : "TLS with " + server + " has failed (" + e.getMessage() + "): the server does not accept"
-                                    + " this side's certificate, or has no TLS at this port",
+                            : "TLS with " + server + " failed (" + e.getMessage()
+                                    + "): the server does not accept this client's certificate, or does not use TLS on"
+                                    + " this port",
                     e);
         }
         X509Certificate shown = (X509Certificate) socket.getSession().getPeerCertificates()[0];
         if (verifiesHost && !HostNames.fit(shown, host, address.getAddress(), asksReverseDns)) {
             throw new AccessRefused(
-                    "the certificate of " + server + " is not for that host: name the server as its"
-                            + " certificate does",
+                    "the certificate of " + server
+                            + " is not for that host: use the host name in the server's certificate",
                     null);
         }
         return socket;
@@ -191,7 +192,7 @@ final class Dialer {
                     .filter(List.of(known)::contains)
                     .toArray(String[]::new);
             if (usable.length == 0) {
-                throw new GeneralSecurityException("this Java has none of the " + name);
+                throw new GeneralSecurityException("this JVM supports none of the " + name);
             }
             return usable;
         }

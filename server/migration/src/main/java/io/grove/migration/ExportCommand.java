@@ -22,16 +22,17 @@ import picocli.CommandLine.Option;
 @Command(
         name = "export",
         description = {
-            "Converts a backup of `grove backup` to another format.",
-            "One JSON object per znode and line, data in Base64; or the data folder of a ZooKeeper, without"
-                    + " ephemerals. 'grove import' reads both. Neither has the policy of 'grove access'."
+            "Converts a backup to JSON or to a ZooKeeper data directory.",
+            "Writes one JSON object per znode and line, with data in Base64, or a ZooKeeper data directory without"
+                    + " ephemeral znodes. 'grove import' reads both. Neither includes the access policy."
         })
 public final class ExportCommand extends SnapshotFileCommand {
     @Option(
             names = "--zookeeper",
             paramLabel = "FOLDER",
-            description = "Writes a data folder for a new ZooKeeper instead. It must not exist, or have nothing but a"
-                    + " file myid. All servers of an ensemble need the same.")
+            description =
+                    "Writes a data directory for a new ZooKeeper instead. It must not exist, or contain only a myid"
+                            + " file. All servers of an ensemble need the same data.")
     private @Nullable Path zookeeper;
 
     @Override

@@ -80,8 +80,8 @@ final class ExportFile {
             int line = export.znodes.isEmpty()
                     ? 1
                     : export.znodes.get(export.znodes.size() - 1).line();
-            String what = e instanceof CharacterCodingException ? "is not text in UTF-8" : "is cut off or damaged";
-            throw new DocumentException(line, "here or later, the file " + what);
+            String what = e instanceof CharacterCodingException ? "is not UTF-8 text" : "is truncated or damaged";
+            throw new DocumentException(line, "at or after this line, the file " + what);
         }
         MachineState state = export.state();
         if (export.znodes.get(0).stat().numChildren() == ZnodeLine.UNKNOWN) {
@@ -124,7 +124,7 @@ final class ExportFile {
         znodes.forEach(znode -> load(znode, loader));
         for (ZnodePath path : SystemPaths.all()) {
             if (!children.containsKey(path)) {
-                throw new DocumentException(lastLine, "the file ends without " + path + ", which each export has");
+                throw new DocumentException(lastLine, "the file lacks " + path + ", which every export contains");
             }
         }
         ZnodeTree tree = loader.finish();
@@ -142,7 +142,7 @@ final class ExportFile {
         int found = children.getOrDefault(znode.path(), 0);
         boolean isCounted = given.numChildren() != ZnodeLine.UNKNOWN;
         if (isCounted != (znodes.get(0).stat().numChildren() != ZnodeLine.UNKNOWN)) {
-            throw new DocumentException(znode.line(), "either all znodes have the field num_children, or none");
+            throw new DocumentException(znode.line(), "either all znodes or none must have the field num_children");
         }
         // A cversion counts creations and deletions, so it is odd exactly if the number of children is.
         if (isCounted ? found != given.numChildren() : (given.cversion() + found) % 2 != 0) {
@@ -150,7 +150,7 @@ final class ExportFile {
                     znode.line(),
                     "the file has " + found + " children of " + znode.path() + ", which contradicts its "
                             + (isCounted ? "num_children, " + given.numChildren() : "cversion")
-                            + ": the file is cut off, or lines were removed or added");
+                            + ": the file is truncated, or lines were removed or added");
         }
         Stat stat = new Stat(
                 given.czxid(),

@@ -18,7 +18,7 @@ final class Fields {
         }
         for (Node.Field field : mapping.fields()) {
             if (field.name().startsWith("/")) {
-                throw object.wrong("this is a description, as 'grove tree' writes it; 'grove apply' reads it");
+                throw object.wrong("this is a tree description from 'grove tree'; use 'grove apply' for it");
             }
             if (rest.put(field.name(), field.value()) != null) {
                 throw field.key().wrong("the field " + field.name() + " occurs twice");

@@ -28,7 +28,7 @@ final class FinishedMove {
         private static final long serialVersionUID = 1L;
 
         Mismatch(String sign) {
-            super(sign + ": that is another ZooKeeper, or it has started again");
+            super(sign + ": it is a different ZooKeeper, or it was restarted");
         }
     }
 
@@ -43,7 +43,7 @@ final class FinishedMove {
         if (last != zxid) {
             String sign = "the given data ends at 0x" + Long.toHexString(last);
             throw last < zxid && isPartial
-                    ? new IOException(sign + ": give the data directory of the last leader, too")
+                    ? new IOException(sign + ": also pass the last leader's data directory")
                     : new Mismatch(sign);
         }
         try (GroveReader reader = Grove.reader(grove);
@@ -58,7 +58,7 @@ final class FinishedMove {
                 }
             }
             if (!scan.gaps().outsideTheSystem().missing().isEmpty()) {
-                throw new IOException("some znodes cannot be read for the comparison: give a superuser's --auth");
+                throw new IOException("some znodes cannot be read for the comparison: pass a superuser's --auth");
             }
         }
     }

@@ -29,7 +29,7 @@ record FolderProof(SortedMap<Long, ServerFolder> folders) {
             }
             ServerFolder other = folders.put(number, folder);
             if (other != null && !Files.isSameFile(other.path(), folder.path())) {
-                throw new IOException(other + " and " + folder + " both belong to server " + number + ": give one");
+                throw new IOException(other + " and " + folder + " both belong to server " + number + ": pass one");
             }
         }
         return new FolderProof(folders);
@@ -51,8 +51,8 @@ record FolderProof(SortedMap<Long, ServerFolder> folders) {
             extents.add(folder.extent());
         }
         if (extents.stream().noneMatch(extent -> extent.reaches(zxid))) {
-            throw new IOException("the data directories " + folders.values() + " lack writes that ZooKeeper has"
-                    + " committed: give those in which the servers write, not copies");
+            throw new IOException("the data directories " + folders.values()
+                    + " lack writes that ZooKeeper has committed: pass the servers' live directories, not copies");
         }
         return !voters.mayCommitWithout(agreeing(extents, voters, progress).keySet());
     }
@@ -80,9 +80,9 @@ record FolderProof(SortedMap<Long, ServerFolder> folders) {
                 newest(extents).stream().filter(agreeing::containsValue).toList();
         Extent best = usable.get(0);
         if (best.epoch() < epoch || !best.reaches(zxid)) {
-            throw new IOException(
-                    "the folders end at zxid 0x" + Long.toHexString(best.zxid()) + ", but ZooKeeper has committed 0x"
-                            + Long.toHexString(zxid) + ": they are old copies, or of other servers");
+            throw new IOException("the directories end at zxid 0x" + Long.toHexString(best.zxid())
+                    + ", but ZooKeeper has committed 0x" + Long.toHexString(zxid)
+                    + ": they are old copies, or belong to other servers");
         }
         List<byte[]> entries = best.epoch() == epoch ? best.folder().after(zxid) : List.of();
         // Within one epoch the zxids count the transactions. Otherwise the server may have got some as a snapshot.
@@ -130,7 +130,7 @@ record FolderProof(SortedMap<Long, ServerFolder> folders) {
         all.stream()
                 .filter(extent -> !servers.containsValue(extent))
                 .forEach(extent -> progress.accept(
-                        extent.folder() + " does not count: its last transaction is not in the newest logs"));
+                        extent.folder() + " is ignored: its last transaction is not in the newest logs"));
         return servers;
     }
 

@@ -95,11 +95,9 @@ final class FollowedEnsemble implements Source, ServerMonitor.Listener, LeaderLi
                     return;
                 }
                 if (!standing.isAnyRunning() && ticker.nanos() - aliveNanos > PATIENCE_NANOS) {
-                    throw new IOException(
-                            "the servers " + standing.unknown() + " do not answer at their ports for elections,"
-                                    + " and were not seen to stop. Check their addresses, or name them"
-                                    + " with --stopped if you know"
-                                    + " that they have");
+                    throw new IOException("the servers " + standing.unknown()
+                            + " do not answer on their election ports, and were not seen to stop. Check their"
+                            + " addresses, or name them with --stopped if you know that they are stopped");
                 }
             }
         } catch (IOException e) {
@@ -134,12 +132,12 @@ final class FollowedEnsemble implements Source, ServerMonitor.Listener, LeaderLi
             link = opened;
             problems.clear();
             standing.linked(server.number(), !observes);
-            progress.accept("following " + server + ", which leads");
+            progress.accept("following the leader " + server);
             markIfDue();
             while (!backlog.isFull()) {
                 opened.readOne(this);
             }
-            progress.accept("Grove is too far behind; ZooKeeper is followed again when it has caught up");
+            progress.accept("Grove is too far behind; following ZooKeeper resumes when Grove has caught up");
         } catch (ConnectException follower) {
             // Only the leader listens there.
         } catch (AccessRefused e) {
@@ -175,7 +173,7 @@ final class FollowedEnsemble implements Source, ServerMonitor.Listener, LeaderLi
         LeaderLink last = link;
         if (last != null && standing.isProven()) {
             last.commitUpTo(Long.MAX_VALUE, (proposed, entry) -> backlog.add(new Transaction(entry)));
-            backlog.add(new End("the leader has sent all its proposals after it had lost its quorum", epoch));
+            backlog.add(new End("the leader sent all its proposals after losing its quorum", epoch));
         } else if (folders.isEnoughFor(voters)) {
             List<Item> rest = folders.rest(voters, zxid == 0 ? -1 : epoch, zxid, progress);
             if (last == null && rest.get(0) instanceof Tree whole) {
@@ -186,10 +184,9 @@ final class FollowedEnsemble implements Source, ServerMonitor.Listener, LeaderLi
             rest.forEach(backlog::add);
         } else {
             throw new IOException(
-                    "ZooKeeper has stopped, but its last acknowledged writes may not have arrived, so Grove does"
-                            + " not serve. Start ZooKeeper and this command again, and stop the servers"
-                            + " in the order that it names;"
-                            + " or give it the folders of a majority of the servers, and --stopped");
+                    "ZooKeeper has stopped, but its last acknowledged writes may not have arrived, so Grove does not"
+                            + " serve. Start ZooKeeper and this command again, and stop the servers in the order that"
+                            + " it prints; or pass the data directories of a majority of the servers, and --stopped");
         }
     }
 
@@ -206,7 +203,7 @@ final class FollowedEnsemble implements Source, ServerMonitor.Listener, LeaderLi
     public void leadsIn(long its) throws IOException {
         hasBegun = true;
         if (!standing.leadsIn(its)) {
-            throw new IOException("another server has led after it");
+            throw new IOException("another server became the leader after it");
         }
     }
 

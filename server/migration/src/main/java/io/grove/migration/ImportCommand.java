@@ -41,14 +41,14 @@ import picocli.CommandLine.Parameters;
         name = "import",
         mixinStandardHelpOptions = true,
         description = {
-            "Makes a backup out of what a ZooKeeper 3.4 to 3.9 has, with which a new ensemble begins.",
-            "Versions, zxids, times, access control lists and quotas are kept; sessions and ephemerals are not.",
-            "It also reads what 'grove export' prints, and refuses it if a znode is missing."
+            "Converts the data of ZooKeeper 3.4 to 3.9 into a backup for a new ensemble.",
+            "Versions, zxids, timestamps, ACLs and quotas are kept; sessions and ephemeral znodes are not.",
+            "It also reads the output of 'grove export', and rejects it if a znode is missing."
         },
         footer = {
             "",
-            "What ZooKeeper writes later is missing. A folder may be a copy; that of a running server can change"
-                    + " while it is read.",
+            "Later writes to ZooKeeper are not included. The directory may be a copy; a running server's directory can"
+                    + " change while it is read.",
             "Exit codes: 1 FROM is unreadable or incomplete, or the backup can't be written, 2 usage."
         })
 public final class ImportCommand extends BaseCommand {
@@ -60,11 +60,9 @@ public final class ImportCommand extends BaseCommand {
             index = "0",
             paramLabel = "FROM",
             description = {
-                "ZooKeeper's dataDir, or the zoo.cfg that names it; or of servers that run, HOST:PORT,..."
-                        + " where they listen for each other: the first port of each server.N of their"
-                        + " configuration, 2888 by convention.",
-                "Or a file with the output of 'grove export', which may be compressed with gzip; - reads the"
-                        + " standard input."
+                "ZooKeeper's dataDir, or the zoo.cfg that names it. For running servers, HOST:PORT,... with their"
+                        + " quorum ports: the first port of each server.N line, usually 2888.",
+                "Or a file with the output of 'grove export', optionally gzipped; - reads standard input."
             })
     private String from = "";
 
@@ -74,19 +72,20 @@ public final class ImportCommand extends BaseCommand {
     @Option(names = "--logs", paramLabel = "FOLDER", description = "ZooKeeper's dataLogDir. Default: its dataDir")
     private @Nullable Path logs;
 
-    @Option(names = "--snapshot-only", description = "Leaves out what is in the logs, if there are any.")
+    @Option(names = "--snapshot-only", description = "Reads only the snapshot, and ignores the transaction logs.")
     private boolean isSnapshotOnly;
 
     @Option(
             names = "--ignore-digest",
-            description = "Continues although ZooKeeper's digests differ from the tree, or are missing where the logs"
-                    + " change to another epoch. Data may then be missing.")
+            description =
+                    "Continues even if ZooKeeper's digests differ from the tree, or are missing at an epoch change."
+                            + " Data may then be missing.")
     private boolean isDigestIgnored;
 
     @Option(
             names = "--config",
             paramLabel = "ZOO.CFG",
-            description = "The configuration of a server, for servers that want TLS or SASL of each other.")
+            description = "A server's zoo.cfg, if the quorum ports require TLS or SASL.")
     private @Nullable Path config;
 
     @Mixin
@@ -105,7 +104,7 @@ public final class ImportCommand extends BaseCommand {
             throw wrongUsage(conflict);
         }
         if (config != null && (clientPort.isChosen() || !SERVERS.matcher(from).matches())) {
-            throw wrongUsage("--config is for the ports at which servers listen for each other");
+            throw wrongUsage("--config applies only to quorum ports");
         }
         try {
             List<String> remarks = new ArrayList<>();
@@ -161,7 +160,7 @@ public final class ImportCommand extends BaseCommand {
 
     private void refuseOptionsOfFolders() {
         if (logs != null || isSnapshotOnly) {
-            throw wrongUsage("--logs and --snapshot-only are for a dataDir");
+            throw wrongUsage("--logs and --snapshot-only apply only to a dataDir");
         }
     }
 
@@ -187,8 +186,7 @@ public final class ImportCommand extends BaseCommand {
             boolean hasAnswered = Stream.of(e.getSuppressed())
                     .anyMatch(one -> !(one instanceof ConnectException || one instanceof UnknownHostException));
             if (config == null && hasAnswered) {
-                printRemark("servers that want TLS or SASL of each other need --config,"
-                        + " and a port for clients needs --client-port");
+                printRemark("quorum ports with TLS or SASL need --config, and a client port needs --client-port");
             }
             throw e;
         }
@@ -207,7 +205,7 @@ public final class ImportCommand extends BaseCommand {
             int colon = server.lastIndexOf(':');
             int port = Integer.parseInt(server.substring(colon + 1));
             if (port > 65_535) {
-                throw wrongUsage("there is no port " + port);
+                throw wrongUsage(port + " is not a valid port");
             }
             servers.add(new InetSocketAddress(server.substring(0, colon), port));
         }
@@ -224,7 +222,7 @@ public final class ImportCommand extends BaseCommand {
         }
         for (Path needed : new Path[] {folder, logFolder}) {
             if (!Files.isDirectory(needed)) {
-                throw wrongUsage("there is no folder " + needed);
+                throw wrongUsage("there is no directory " + needed);
             }
         }
         ForeignTree tree = DataFolder.read(folder, isSnapshotOnly ? null : logFolder, this::printRemark);
@@ -238,7 +236,7 @@ public final class ImportCommand extends BaseCommand {
     private SnapshotSummary write(MachineState state) throws IOException {
         Path parent = file.toAbsolutePath().getParent();
         if (parent != null && !Files.isDirectory(parent)) {
-            throw new IOException("there is no folder " + parent);
+            throw new IOException("there is no directory " + parent);
         }
         try (PartFile part = new PartFile(file, PrivateFiles.fileAttributes(file))) {
             OutputStream out = new BufferedOutputStream(part.out(), BUFFER_BYTES);

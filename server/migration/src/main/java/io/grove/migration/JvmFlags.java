@@ -47,7 +47,8 @@ record JvmFlags(Map<String, String> properties, List<String> origins, List<Strin
             if (Files.isRegularFile(file)) {
                 origins.add(file.toString());
                 if (!shell.read(text(file))) {
-                    doubts.add(file + " has conditions, other files or open quotes, which this check does not follow");
+                    doubts.add(file
+                            + " has conditionals, includes or unclosed quotes, which this check does not evaluate");
                 }
             }
         }

@@ -153,7 +153,7 @@ final class LeaderLink implements AutoCloseable {
         send(role == Role.OBSERVER ? OBSERVER_INFO : FOLLOWER_INFO, 0, who.array());
         QuorumPacket leader = next();
         if (leader.getType() != LEADER_INFO) {
-            throw new IOException("it speaks the protocol of ZooKeeper 3.3, or another");
+            throw new IOException("it uses the ZooKeeper 3.3 protocol, or an unknown one");
         }
         socket.setSoTimeout(TIMEOUT_MS);
         epoch = leader.getZxid() >>> Integer.SIZE;

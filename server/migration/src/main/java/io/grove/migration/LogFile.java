@@ -64,7 +64,7 @@ final class LogFile {
             FileHeader header = new FileHeader();
             header.deserialize(in, "");
             if (header.getMagic() != MAGIC) {
-                throw new IOException(file + " is no log of ZooKeeper");
+                throw new IOException(file + " is not a ZooKeeper transaction log");
             }
             data.skipNBytes(position - HEADER_BYTES);
             while (true) {

@@ -51,8 +51,8 @@ final class LoneServer implements Source {
         this.progress = progress;
         folder = new ServerFolder(ServerConfig.of(config));
         if (!folder.exists()) {
-            throw new IOException(config.file() + " is of a server that stands alone, whose folder " + folder
-                    + " is not here: run this command on its machine");
+            throw new IOException(config.file() + " is for a standalone server whose directory " + folder
+                    + " is not on this machine: run this command on the server's machine");
         }
         address = clientAddress(config, survey.voters());
     }
@@ -68,7 +68,8 @@ final class LoneServer implements Source {
                 return address(config.get(key + "Address"), Integer.parseInt(config.get(key)));
             }
         }
-        throw new IOException(config.file() + " names no clientPort, which would show whether the server runs");
+        throw new IOException(
+                config.file() + " has no clientPort, which is needed to check whether the server is running");
     }
 
     private static InetSocketAddress address(String host, int port) {
@@ -82,9 +83,9 @@ final class LoneServer implements Source {
         if (zxid < 0) {
             wasStopped = isStopped();
             if (!wasSeenRunning && !isDeclaredStopped) {
-                throw new IOException("ZooKeeper does not answer at " + address + ", but may run out of reach, as in a"
-                        + " container. Run this command where it reaches that port, or add --stopped if you know that"
-                        + " the server is stopped");
+                throw new IOException("ZooKeeper does not answer at " + address
+                        + ", but may still be running, for example in a container. Run this command where it"
+                        + " can reach that port, or add --stopped if you know that the server is stopped");
             }
             ForeignTree tree = tree();
             zxid = tree.zxid();
@@ -115,8 +116,8 @@ final class LoneServer implements Source {
         // A server that ends in order closes its port first, and its connections a moment later.
         if (isStopped && wasStopped && items.isEmpty()) {
             if (lacksEvidence()) {
-                throw new IOException("the server reported no zxid, and the logs in " + folder + " did not grow. If"
-                        + " that is the directory in which it wrote, repeat the command with --stopped");
+                throw new IOException("the server reported no zxid, and the logs in " + folder
+                        + " did not grow. If that is the server's live directory, repeat the command with --stopped");
             }
             items.add(end());
         }
@@ -127,14 +128,15 @@ final class LoneServer implements Source {
     /** The directory has to have all that the server has reported, and grow only while the server is seen to run. */
     private void requireSameServer() throws IOException {
         if (hasGrown && !wasSeenRunning) {
-            throw new IOException("the logs in " + folder + " grow, so the server is not stopped. Run this command"
-                    + " where it reaches the server's client port");
+            throw new IOException("the logs in " + folder
+                    + " are growing, so the server is not stopped. Run this command where it can reach the"
+                    + " server's client port");
         }
         // No log has the zxid with which an epoch begins, but a voter stores the epoch.
         boolean hasEpoch = isStandalone || (reportedZxid >>> Integer.SIZE) <= folder.epoch();
         if (reportedZxid > zxid && !(DataFolder.isEpochStart(reportedZxid) && hasEpoch)) {
             throw new IOException(folder + " lacks writes of the server at " + address
-                    + ": give the configuration with the directory in which that server writes");
+                    + ": pass the configuration that names the server's live directory");
         }
     }
 
@@ -152,14 +154,15 @@ final class LoneServer implements Source {
                 && (survey.isConfirmed() || stored.servers().keySet().equals(self));
         // Only servers of an ensemble have an epoch. One that stands alone now may have been in an ensemble before.
         if (!isStandalone && !isOnlyVoter && (folder.epoch() > 0 || !stored.isLone())) {
-            throw partOfEnsemble(folder + " is from an ensemble, and no running server says otherwise");
+            throw partOfEnsemble(folder + " is from an ensemble, and no running server confirms that it is standalone");
         }
         return tree;
     }
 
     private IOException partOfEnsemble(String sign) {
-        return new IOException(config.file() + " names no other voters, but " + sign + ". Give the configuration with"
-                + " which a voter runs. If the server is standalone, start it with a clientPort so that it can say so");
+        return new IOException(config.file() + " names no other voters, but " + sign
+                + ". Pass the configuration of a running voter. If the server is standalone, start it with a"
+                + " clientPort so that it can report its mode");
     }
 
     private End end() throws IOException {
@@ -199,7 +202,7 @@ final class LoneServer implements Source {
             reportedZxid = Long.parseUnsignedLong(report.group(1), 16);
             isStandalone = report.group(2).equals("standalone");
             if (!isStandalone && !(survey.isConfirmed() && report.group(2).equals("leader"))) {
-                throw partOfEnsemble("the server at " + address + " is in the mode " + report.group(2));
+                throw partOfEnsemble("the server at " + address + " is in " + report.group(2) + " mode");
             }
         }
         return false;

@@ -26,23 +26,24 @@ import picocli.CommandLine.Parameters;
         name = "move-check",
         mixinStandardHelpOptions = true,
         description = {
-            "Prints the configuration that members need to replace a ZooKeeper.",
-            "It reads the settings and the data of one server, which may run, and changes nothing."
-                    + " Comments name the heap,"
-                    + " each setting without an equal, and each znode that members would refuse to write."
+            "Prints the Grove configuration that replaces a ZooKeeper ensemble.",
+            "It reads the settings and data of one server, which may be running, and changes nothing. Comments in the"
+                    + " output give the heap size, each setting without an equivalent, and each znode that Grove would"
+                    + " reject as a write."
         },
         footer = {"", "Exit codes: 1 something needs a decision (DECIDE in the output), or can't be read; 2 usage."})
 public final class MoveCheckCommand extends BaseCommand {
     private static final int ID_BYTES_MAX = 100;
 
-    @Parameters(index = "0", paramLabel = "ZOO.CFG", description = "The configuration of a server of ZooKeeper.")
+    @Parameters(index = "0", paramLabel = "ZOO.CFG", description = "A ZooKeeper server's configuration file.")
     private Path file = Path.of("");
 
     @Option(
             names = "--jvm-flags",
             paramLabel = "FLAGS",
-            description = "The flags of the server's Java, with blanks between them. Default: those in"
-                    + " zookeeper-env.sh and java.env beside ZOO.CFG")
+            description =
+                    "The server's JVM flags, separated by spaces. Default: those in zookeeper-env.sh and java.env next"
+                            + " to ZOO.CFG")
     private @Nullable String jvmFlags;
 
     @Option(
@@ -107,8 +108,9 @@ public final class MoveCheckCommand extends BaseCommand {
             if (tree.digest().differs()) {
                 advice.decide("grove move and grove import would reject this directory: " + doubt.orElseThrow());
             } else if (doubt.isPresent()) {
-                advice.remark("no digest confirms the logs across an election. grove move needs none while it follows"
-                        + " a leader; this directory needs grove move --ignore-digest or grove import --ignore-digest");
+                advice.remark("no digest verifies the logs across an election. grove move needs none while it follows a"
+                        + " leader; this directory needs grove move --ignore-digest or grove import"
+                        + " --ignore-digest");
             }
             Remarks.aboutAdministrators(tree).ifPresent(advice::step);
             needs.measure(tree);
@@ -121,13 +123,12 @@ public final class MoveCheckCommand extends BaseCommand {
 
     private JvmFlags flags(MoveAdvice advice) throws IOException {
         JvmFlags flags = jvmFlags == null ? JvmFlags.beside(file) : JvmFlags.of(jvmFlags, "--jvm-flags");
-        flags.doubts()
-                .forEach(doubt -> advice.decide(doubt + ": give the flags of the running server with --jvm-flags"));
+        flags.doubts().forEach(doubt -> advice.decide(doubt + ": pass the running server's flags with --jvm-flags"));
         advice.remark(
                 flags.origins().isEmpty()
-                        ? "no flags of Java were found; if the server has some, such as"
-                                + " jute.maxbuffer, give them with --jvm-flags"
-                        : "the flags of Java are from " + String.join(" and ", flags.origins()));
+                        ? "no JVM flags were found; if the server has any, such as jute.maxbuffer, pass them with"
+                                + " --jvm-flags"
+                        : "the JVM flags are from " + String.join(" and ", flags.origins()));
         return flags;
     }
 
@@ -144,8 +145,8 @@ public final class MoveCheckCommand extends BaseCommand {
     private ForeignTree read(Path snapshots, Path logFolder) throws IOException {
         for (Path needed : new Path[] {snapshots, logFolder}) {
             if (!Files.isDirectory(needed)) {
-                throw new IOException(
-                        "there is no folder " + needed + ": name it with --data or --logs, or say --settings-only");
+                throw new IOException("there is no directory " + needed
+                        + ": specify it with --data or --logs, or pass --settings-only");
             }
         }
         return DataFolder.read(snapshots, logFolder, this::printRemark);

@@ -28,30 +28,31 @@ import picocli.CommandLine.Parameters;
         name = "move",
         mixinStandardHelpOptions = true,
         description = {
-            "Moves a ZooKeeper 3.4 to 3.9 with its sessions into an empty ensemble, so that clients"
-                    + " notice only a restart.",
-            "It copies and follows ZooKeeper while that serves, and says when you may stop it. Then it proves that"
-                    + " it has all acknowledged writes, and lets Grove serve. Needs ADMIN on /zookeeper."
+            "Moves a live ZooKeeper 3.4 to 3.9, with its sessions, into an empty ensemble.",
+            "Clients notice only a restart. The command copies and follows the running ZooKeeper, and tells you when"
+                    + " to stop it. Then it verifies that it has all acknowledged writes, and lets Grove serve. Needs"
+                    + " ADMIN on /zookeeper."
         },
         footer = {
             "",
             "The command changes nothing in ZooKeeper, and can be repeated after any failure. 'grove move-check' prints"
                     + " the settings that the members need.",
-            "Exit codes: 0 Grove serves, 1 refused, 2 usage, 3 no connection to Grove, 5 Grove serves since an earlier"
-                    + " move, but the data could not be compared: do not start ZooKeeper."
+            "Exit codes: 0 Grove serves, 1 rejected, 2 usage, 3 no connection to Grove, 5 Grove already serves after"
+                    + " an earlier move, but the data could not be compared: do not start ZooKeeper."
         })
 public final class MoveCommand extends BaseCommand {
     @Parameters(
             index = "0",
             paramLabel = "ZOO.CFG",
-            description = "The configuration of one of ZooKeeper's servers, or a copy of it.")
+            description = "A ZooKeeper server's configuration file, or a copy of it.")
     private Path file = Path.of("");
 
     @Parameters(
             index = "1..*",
             paramLabel = "FOLDER",
-            description = "The dataDir of another server, or the zoo.cfg that names it. With the folders of a majority,"
-                    + " the servers may stop at the same time, or be stopped already (--stopped).")
+            description =
+                    "Another server's dataDir, or the zoo.cfg that names it. With the directories of a majority, the"
+                            + " servers may stop at the same time, or already be stopped (--stopped).")
     private List<Path> others = new ArrayList<>();
 
     @Option(
@@ -59,14 +60,15 @@ public final class MoveCommand extends BaseCommand {
             paramLabel = "N",
             split = ",",
             arity = "0..1",
-            description = "The numbers of servers that you know to be stopped for good, although the command has not"
-                    + " seen them stop. A standalone server needs no number.")
+            description =
+                    "The ids of servers that you know are permanently stopped, although the command has not seen them"
+                            + " stop. A standalone server needs no id.")
     private @Nullable Set<Long> stopped;
 
     @Option(
             names = "--ignore-digest",
             description =
-                    "Continues although ZooKeeper's digests differ from its tree, or are missing after an election.")
+                    "Continues even if ZooKeeper's digests differ from its tree, or are missing after an election.")
     private boolean isDigestIgnored;
 
     @Mixin
@@ -78,7 +80,7 @@ public final class MoveCommand extends BaseCommand {
     @Override
     public Integer call() throws AccessDeniedException, InterruptedException {
         if (!Files.isRegularFile(file)) {
-            throw wrongUsage(file + " is no file: give the configuration of a server (zoo.cfg)");
+            throw wrongUsage(file + " is not a file: pass a server's configuration file (zoo.cfg)");
         }
         // A pod that starts again has another address under the same name.
         Security.setProperty("networkaddress.cache.ttl", "1");
@@ -113,13 +115,13 @@ public final class MoveCommand extends BaseCommand {
         Set<Long> numbers = voters.servers().keySet();
         boolean isUnfit = stopped != null && (stopped.isEmpty() || !numbers.containsAll(stopped));
         if (voters.isLone() ? !others.isEmpty() : isUnfit) {
-            throw wrongUsage("--stopped and each FOLDER have to name some of the voters " + numbers);
+            throw wrongUsage("--stopped and each FOLDER must refer to one of the voters " + numbers);
         }
     }
 
     /** A move has finished. That is no success for another ZooKeeper, or for one that has started again. */
     private int reportFinished(ZooCfg config, VoterSurvey survey, long zxid) throws IOException {
-        printRemark("Grove serves since an earlier move. Do not start the ZooKeeper from which it has moved");
+        printRemark("Grove already serves after an earlier move. Do not start the old ZooKeeper");
         String finished = "a move into this ensemble has finished at ZooKeeper's zxid 0x%x, but ".formatted(zxid);
         try {
             compare(config, survey, zxid);
@@ -130,8 +132,9 @@ public final class MoveCommand extends BaseCommand {
             output.output().failure("NOT_COMPARED", finished + reason + ". Nothing was copied", Optional.empty());
             return GroveCli.DEGRADED;
         }
-        String text = "A move into this ensemble has finished already, at ZooKeeper's zxid 0x%x;"
-                + " nothing was copied now. Grove agrees with the given data.";
+        String text =
+                "A move into this ensemble has already finished, at ZooKeeper's zxid 0x%x; nothing was copied now."
+                        + " Grove matches the given data.";
         output.output()
                 .result(new JsonLine().put("zxid", zxid).put("finished_before", true), zxid, text.formatted(zxid));
         return 0;
@@ -139,7 +142,7 @@ public final class MoveCommand extends BaseCommand {
 
     private void compare(ZooCfg config, VoterSurvey survey, long zxid) throws IOException {
         if (survey.isAnyRunning()) {
-            throw new FinishedMove.Mismatch("a server runs");
+            throw new FinishedMove.Mismatch("a server is running");
         }
         Voters voters = survey.voters();
         List<Source.Item> data;
@@ -150,7 +153,7 @@ public final class MoveCommand extends BaseCommand {
             FolderProof folders = folders(config, voters);
             if (!folders.isEnoughFor(voters)) {
                 throw new IOException(
-                        "its data can be compared only with the data directories of a majority: give them");
+                        "its data can be compared only with the data directories of a majority: pass them");
             }
             data = folders.rest(voters, -1, 0, this::printRemark);
             isPartial = folders.folders().size() < voters.servers().size();

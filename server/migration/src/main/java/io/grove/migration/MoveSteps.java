@@ -81,8 +81,8 @@ final class MoveSteps implements Mirror.Target, AutoCloseable {
         long size = edit.encodedBytesMax();
         if (STEP_BYTES + size > bytesMax) {
             String what = edit instanceof MoveEdit.PutZnode put ? put.path().value() : "a path";
-            throw new IOException(what + " needs a request.bytes.max of " + (STEP_BYTES + size) + ", the members have "
-                    + bytesMax + ": `grove move-check` prints the settings that they need");
+            throw new IOException(what + " needs a request.bytes.max of " + (STEP_BYTES + size)
+                    + ", but the members have " + bytesMax + ": `grove move-check` prints the settings that they need");
         }
         if (!edits.isEmpty() && bytes + size > Math.min(BYTES_MAX, bytesMax)) {
             send(OptionalLong.empty(), false);
@@ -105,8 +105,8 @@ final class MoveSteps implements Mirror.Target, AutoCloseable {
     /** Tells the operator how clients get their service back after a failure. */
     String recovery() {
         return mayHaveFinished
-                ? "Grove may have taken the last step: repeat this command before you start ZooKeeper"
-                : "This command has not let Grove serve. If you have stopped servers of ZooKeeper, start them again to"
+                ? "Grove may have applied the last step: repeat this command before you start ZooKeeper"
+                : "This command has not let Grove serve. If you have stopped ZooKeeper servers, start them again to"
                         + " restore service, unless another `grove move` has taken over";
     }
 

@@ -90,8 +90,9 @@ final class QuorumAccess {
             }
         } catch (EOFException | SocketException | SSLException e) {
             throw new AccessRefused(
-                    server + " has hung up during SASL: its own configuration may differ in quorum.auth.enableSasl"
-                            + " or sslQuorum, or it does not trust the certificate",
+                    server
+                            + " closed the connection during SASL: its configuration may differ in"
+                            + " quorum.auth.enableSasl or sslQuorum, or it does not trust the certificate",
                     e);
         }
     }
@@ -110,7 +111,7 @@ final class QuorumAccess {
             int status = in.readInt();
             int length = in.readInt();
             if (magic != MAGIC || length > TOKEN_BYTES_MAX) {
-                throw new IOException("it does not speak the SASL of ZooKeeper's servers");
+                throw new IOException("it does not use ZooKeeper's quorum SASL protocol");
             }
             byte[] challenge = new byte[Math.max(0, length)];
             in.readFully(challenge);

@@ -48,16 +48,15 @@ record Remarks(List<String> lines) {
         });
         List<String> lines = new ArrayList<>();
         if (counts[0] > 0) {
-            lines.add("ephemerals left out, as their sessions end with the old ensemble: " + counts[0]);
+            lines.add("ephemeral znodes left out, because their sessions end with the old ensemble: " + counts[0]);
         }
         if (counts[1] > 0) {
-            lines.add(
-                    "znodes with lists that name users of SASL, who can log in only at members with settings for SASL: "
-                            + counts[1]);
+            lines.add("znodes whose ACLs name SASL users, who can log in only if the members are configured for SASL: "
+                    + counts[1]);
         }
         if (counts[2] > 0) {
-            lines.add("znodes with times in the future, which become " + Instant.ofEpochMilli(nowMs) + ", the time of"
-                    + " this machine: " + counts[2]);
+            lines.add("znodes with timestamps in the future, which are set to this machine's time, "
+                    + Instant.ofEpochMilli(nowMs) + ": " + counts[2]);
         }
         aboutAdministrators(tree).ifPresent(lines::add);
         lines.addAll(large.lines());
@@ -87,8 +86,9 @@ record Remarks(List<String> lines) {
         return users + roles + paths == 0
                 ? Optional.empty()
                 : Optional.of("the export lacks the policy (users: " + users + ", roles: " + roles
-                        + ", closed or reported paths: " + paths + "), so only their access control lists protect the"
-                        + " znodes; a backup keeps the policy, and 'grove access show -o yaml' prints it");
+                        + ", closed or report-mode paths: " + paths
+                        + "), so only ACLs protect the znodes; a backup keeps the policy, and 'grove access"
+                        + " show -o yaml' prints it");
     }
 
     /** About a tree that moves to ZooKeeper. */
@@ -107,11 +107,11 @@ record Remarks(List<String> lines) {
         }
         List<String> lines = new ArrayList<>();
         if (hasTtl) {
-            lines.add("There are znodes with a time to live, which a ZooKeeper deletes at once"
-                    + " unless it has zookeeper.extendedTypesEnabled=true");
+            lines.add("There are TTL znodes, which ZooKeeper deletes immediately unless it has"
+                    + " zookeeper.extendedTypesEnabled=true");
         }
         if (withOwnSchemes > 0) {
-            lines.add("Znodes with lists that name user: or jwt:, which no client of a ZooKeeper can prove: "
+            lines.add("Znodes whose ACLs name user: or jwt: identities, which ZooKeeper cannot authenticate: "
                     + withOwnSchemes);
         }
         if (withHighNumbers > 0) {

@@ -25,13 +25,14 @@ final class RunningEnsemble {
      */
     static ForeignTree read(List<InetSocketAddress> servers, QuorumAccess access, Consumer<String> progress)
             throws IOException {
-        IOException problem = new IOException("no server leads there. Name the first port of each server.N, 2888 by"
-                + " convention; a server that stands alone has none: import a copy of its dataDir");
+        IOException problem = new IOException(
+                "none of these servers is the leader. Use the first port of each server.N line, usually 2888; a"
+                        + " standalone server has no such port: import a copy of its dataDir");
         for (InetSocketAddress server : servers) {
             try (LeaderLink link = LeaderLink.open(server, access)) {
                 ForeignTree tree =
                         Objects.requireNonNull(link.catchUp(LeaderLink.Role.OBSERVER, 0, (zxid, entry) -> {}));
-                progress.accept("read " + tree.count() + " znodes of " + server);
+                progress.accept("read " + tree.count() + " znodes from " + server);
                 return tree;
             } catch (AccessRefused refused) {
                 problem = refused;
@@ -45,11 +46,11 @@ final class RunningEnsemble {
 
     static String reason(IOException failure) {
         if (failure instanceof ConnectException) {
-            return "its port is closed, as that of a follower is";
+            return "its quorum port is closed, as on a follower";
         }
         if (failure instanceof UnknownHostException) {
             return "there is no such host";
         }
-        return failure instanceof EOFException ? "it has hung up" : String.valueOf(failure.getMessage());
+        return failure instanceof EOFException ? "it closed the connection" : String.valueOf(failure.getMessage());
     }
 }

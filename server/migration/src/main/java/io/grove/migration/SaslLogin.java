@@ -46,7 +46,7 @@ final class SaslLogin {
     /** Reads a section. With Kerberos it also logs in, so that a wrong keytab shows at once. */
     static SaslLogin read(Path file, String section) throws IOException {
         if (!Files.isReadable(file) || Files.isDirectory(file)) {
-            throw new IOException("the JAAS file " + file + " is no file that this user can read");
+            throw new IOException("the JAAS file " + file + " is not a file that this user can read");
         }
         List<JaasFile.Entry> entries;
         try (InputStream in = Files.newInputStream(file)) {
@@ -92,9 +92,9 @@ final class SaslLogin {
         } catch (LoginException | IllegalArgumentException e) {
             String reason = AccessRefused.reason(e);
             throw new AccessRefused(
-                    "the login to Kerberos with " + origin + " has failed: "
+                    "the Kerberos login with " + origin + " failed: "
                             + (reason.startsWith("Unable to obtain")
-                                    ? "neither its keytab nor a ticket cache has a key of its principal"
+                                    ? "neither its keytab nor a ticket cache has a key for its principal"
                                     : reason),
                     e);
         }

@@ -37,28 +37,31 @@ final class SecurityTranslation {
         providers.forEach((name, provider) -> {
             if (!BUILT_IN.matcher(provider).matches()) {
                 advice.decide(name
-                        + " has no equal: members do not load ZooKeeper's providers, so its scheme can't be proven");
+                        + " has no equivalent: members do not load ZooKeeper's providers, so clients cannot"
+                        + " authenticate with its scheme");
             }
         });
         if (zoo.take("ssl.authProvider")
                 .filter(scheme -> !scheme.equals("x509"))
                 .isPresent()) {
-            advice.decide("ssl.authProvider has no equal: a certificate always proves an identity of the scheme x509");
+            advice.decide("ssl.authProvider has no equivalent: a certificate always authenticates an x509 identity");
         }
         boolean needsSasl = zoo.takeSwitch("sessionRequireClientSASLAuth");
         boolean hasSasl = providers.values().stream().anyMatch(name -> name.endsWith(".SASLAuthenticationProvider"));
         if ((hasSasl || needsSasl) && !hasJaasFile) {
-            advice.decide("the server is set up for SASL, but no flag names its JAAS file, without which no"
-                    + " client can log in: give -Djava.security.auth.login.config with --jvm-flags");
+            advice.decide(
+                    "the server is set up for SASL, but no flag names its JAAS file, without which no client can log"
+                            + " in: pass -Djava.security.auth.login.config with --jvm-flags");
         }
         boolean needsAny = zoo.takeSwitch("enforce.auth.enabled");
         String schemes = zoo.take("enforce.auth.schemes").orElse("");
         if (needsAny && !needsSasl && schemes.matches(".*\\b(digest|ip)\\b.*")) {
-            advice.decide("enforce.auth.schemes has no equal: authentication.required refuses clients"
-                    + " that have only an address, or a digest that no role names");
+            advice.decide(
+                    "enforce.auth.schemes has no equivalent: authentication.required rejects clients that have only an"
+                            + " IP address, or a digest identity without a role");
         }
         if (needsSasl || needsAny) {
-            advice.remark("authentication.required accepts each kind of proof: SASL, a certificate, a token or a user");
+            advice.remark("authentication.required accepts any of SASL, a certificate, a token or a user's secret");
             advice.step("authentication.required applies to administrators, too. " + Remarks.SUPERUSER);
             advice.set(
                     Settings.AUTHENTICATION_REQUIRED,
@@ -76,13 +79,13 @@ final class SecurityTranslation {
                         TlsSettings.CLIENT_TLS_KEY_PASSWORD_FILE,
                         List.of(TlsSettings.CLIENT_TLS_CERTIFICATE_FILE, TlsSettings.CLIENT_TLS_KEY_FILE))) {
             if (isHttps) {
-                advice.decide("admin.forceHttps: admin.tls needs a certificate in client.tls, which also"
-                        + " secures the port for gRPC");
+                advice.decide(
+                        "admin.forceHttps: admin.tls needs a client.tls certificate, which also secures the gRPC port");
             }
             return;
         }
         advice.set(ZooKeeperSettings.SECURE_PORT, port.get(), "secureClientPort");
-        advice.remark("with client.tls the port for gRPC speaks only TLS, so commands need --tls-ca");
+        advice.remark("with client.tls the gRPC port accepts only TLS, so commands need --tls-ca");
         if (isHttps) {
             advice.set(Settings.ADMIN_TLS, true, "admin.forceHttps");
         }
@@ -103,8 +106,8 @@ final class SecurityTranslation {
         boolean hasSasl = zoo.takeSwitch("quorum.auth.enableSasl");
         if (!zoo.takeSwitch("sslQuorum")) {
             if (hasSasl) {
-                advice.decide("quorum.auth.enableSasl has no equal: members prove themselves to each"
-                        + " other by TLS, with peer.tls.mode");
+                advice.decide("quorum.auth.enableSasl has no equivalent: members authenticate each other with mTLS, see"
+                        + " peer.tls.mode");
             }
             return;
         }
@@ -117,14 +120,14 @@ final class SecurityTranslation {
                         TlsSettings.PEER_TLS_TRUST_PASSWORD_FILE,
                         List.of(TlsSettings.PEER_TLS_TRUST_FILE))) {
             advice.set(TlsSettings.PEER_TLS_MODE, "required", "sslQuorum");
-            advice.step("sslQuorum: see that each certificate has its member's host as an alternative"
-                    + " name ('grove certs show'); the common name does not count");
+            advice.step("sslQuorum: make sure that each certificate has its member's host as a subject alternative name"
+                    + " ('grove certs show'); the common name is ignored");
         }
         if (zoo.take("ssl.quorum.hostnameVerification")
                 .filter("false"::equalsIgnoreCase)
                 .isPresent()) {
-            advice.decide("ssl.quorum.hostnameVerification has no equal: members always compare the host"
-                    + " with the certificate");
+            advice.decide("ssl.quorum.hostnameVerification has no equivalent: members always compare the host with the"
+                    + " certificate");
         }
     }
 
@@ -132,7 +135,7 @@ final class SecurityTranslation {
     private boolean store(String name, Setting<?> password, List<Setting<?>> files) throws IOException {
         Optional<String> location = zoo.take(name + ".location");
         if (location.isEmpty()) {
-            advice.decide(name + ".location is missing, and members have no default: give "
+            advice.decide(name + ".location is missing, and members have no default: set "
                     + files.get(0).key());
             return false;
         }
@@ -166,7 +169,7 @@ final class SecurityTranslation {
         if (zoo.take("DigestAuthenticationProvider.enabled")
                 .filter("false"::equalsIgnoreCase)
                 .isPresent()) {
-            advice.decide("DigestAuthenticationProvider.enabled has no equal: members always accept the scheme digest");
+            advice.decide("DigestAuthenticationProvider.enabled has no equivalent: digest is always enabled");
         }
     }
 

@@ -19,7 +19,7 @@ record ServerConfig(Path snapshots, Path logs) {
         String logs = config.get("dataLogDir");
         if (snapshots.isEmpty()) {
             throw new IOException(config.file()
-                    + " names no dataDir: give that folder, or the configuration of the server (zoo.cfg)");
+                    + " names no dataDir: pass the data directory, or the server's configuration file (zoo.cfg)");
         }
         return new ServerConfig(config.find(snapshots), config.find(logs.isEmpty() ? snapshots : logs));
     }

@@ -29,7 +29,7 @@ final class ServerFolder {
         ServerFolder folder =
                 new ServerFolder(Files.isRegularFile(path) ? ServerConfig.read(path) : new ServerConfig(path, path));
         if (!folder.exists()) {
-            throw new IOException("there is no folder " + folder + ", or none for its logs");
+            throw new IOException("there is no directory " + folder + ", or none for its logs");
         }
         // Without its logs, a folder would pass for that of a server that has missed everything.
         if (!Files.isRegularFile(path)) {
@@ -92,8 +92,9 @@ final class ServerFolder {
     /** Rejects a server without logs: it never had a client, or its logs are elsewhere. */
     void requireLogs() throws IOException {
         if (DataFolder.logsAfter(paths.logs(), 0).isEmpty()) {
-            throw new IOException("there are no logs in " + paths.logs() + ": give the zoo.cfg that names the"
-                    + " dataLogDir. If ZooKeeper never had a client, there is nothing to move");
+            throw new IOException("there are no logs in " + paths.logs()
+                    + ": pass the zoo.cfg that names the dataLogDir. If ZooKeeper never had a client, there is"
+                    + " nothing to move");
         }
     }
 

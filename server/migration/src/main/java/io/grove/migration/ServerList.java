@@ -53,12 +53,12 @@ final class ServerList {
         advice.set(
                 Settings.MEMBERS,
                 String.join(",", members),
-                "server.N: members on the same hosts, with ports of their own");
-        advice.set(Settings.MEMBER, "m" + self.number(), "myid: each member has its own");
-        advice.set(Settings.DATA, "/var/lib/grove", "an empty folder, not ZooKeeper's");
+                "server.N: members on the same hosts, with different ports");
+        advice.set(Settings.MEMBER, "m" + self.number(), "myid: differs for each member");
+        advice.set(Settings.DATA, "/var/lib/grove", "an empty directory, not ZooKeeper's");
         clientPort.ifPresent(port -> advice.set(ZooKeeperSettings.PORT, port, "clientPort"));
         if (!bound.isEmpty()) {
-            advice.set(Settings.LISTEN_HOST, bound, "clientPortAddress: for all ports; each member has its own");
+            advice.set(Settings.LISTEN_HOST, bound, "clientPortAddress: for all ports; differs per member");
         }
         advice.step("for 'grove move' on ZooKeeper's own hosts, add " + ZooKeeperSettings.AFTER_MOVE.key()
                 + "=true until the move has finished");
@@ -75,7 +75,7 @@ final class ServerList {
                 .orElse(null);
         if (self == null) {
             if (founders.size() > 1) {
-                advice.step("no file myid names one of the servers, so see that member is the one of this host");
+                advice.step("no myid file names one of the servers, so check that member is set to this host's id");
             }
             return first;
         }
@@ -97,7 +97,7 @@ final class ServerList {
         port.ifPresent(number -> advice.step("admin.serverPort: for tools that read /commands there, add "
                 + Settings.ADMIN_PORT.key() + "=" + number + " when ZooKeeper has stopped"));
         if (!address.isEmpty() && !address.equals(bound)) {
-            advice.decide("admin.serverAddress has no equal: admin.port is bound to listen.host, as all ports are;"
+            advice.decide("admin.serverAddress has no equivalent: admin.port is bound to listen.host, as all ports are;"
                     + " protect it with admin.password");
         }
     }
@@ -112,10 +112,10 @@ final class ServerList {
             advice.decide(name + " has several addresses; a member has one, here the first");
         }
         if (line.hasSecurePort()) {
-            advice.decide(name + " names a secure port for clients; give it as zookeeper.secure.port");
+            advice.decide(name + " names a secure client port; set it as zookeeper.secure.port");
         }
         if (ANY_ADDRESS.contains(line.server().host())) {
-            advice.decide(name + " names no host; put the name by which the others reach it into members");
+            advice.decide(name + " names no host; in members, use the host name by which the others reach it");
         }
         return Optional.of(line);
     }
@@ -133,8 +133,8 @@ final class ServerList {
         for (ServerLine line : lines) {
             if (!founders.contains(line.server())) {
                 advice.step("server." + line.server().number() + (line.isObserver() ? ", an observer," : "")
-                        + " is not in members, as an ensemble begins with 1, 3 or 5 voters:"
-                        + " add it when the ensemble runs ('grove members add')");
+                        + " is not in members, because a new ensemble needs 1, 3 or 5 voters: add it when the"
+                        + " ensemble is running ('grove members add')");
             }
         }
         return founders;
@@ -155,7 +155,8 @@ final class ServerList {
             problem = (hasPlainPort ? "clientPortAddress" : "secureClientPortAddress")
                     + " differs from the host of this server";
         }
-        advice.decide(problem + ", but a member binds all its ports to one address, listen.host, by default to all");
+        advice.decide(
+                problem + ", but a member binds all its ports to one address, listen.host (by default all interfaces)");
         return "";
     }
 

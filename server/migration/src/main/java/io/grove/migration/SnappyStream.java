@@ -26,7 +26,7 @@ final class SnappyStream extends InputStream {
     SnappyStream(InputStream packed) throws IOException {
         in = new DataInputStream(packed);
         if (in.readLong() != MAGIC) {
-            throw new IOException("it is not packed with Snappy");
+            throw new IOException("it is not compressed with Snappy");
         }
         in.readLong(); // Two versions, which have always been 1.
     }
@@ -57,7 +57,7 @@ final class SnappyStream extends InputStream {
             }
             int length = first << 24 | in.readUnsignedByte() << 16 | in.readUnsignedShort();
             if (length <= 0 || length > BLOCK_BYTES_MAX) {
-                throw new IOException("a block of Snappy has a damaged length");
+                throw new IOException("a Snappy block has an invalid length");
             }
             byte[] packed = new byte[length];
             in.readFully(packed);
@@ -72,10 +72,10 @@ final class SnappyStream extends InputStream {
         try {
             new Snappy().decode(Unpooled.wrappedBuffer(packed), target);
         } catch (RuntimeException e) {
-            throw new IOException("a block of Snappy is damaged", e);
+            throw new IOException("a Snappy block is damaged", e);
         }
         if (target.writerIndex() != bytes.length) {
-            throw new IOException("a block of Snappy is damaged");
+            throw new IOException("a Snappy block is damaged");
         }
         return ByteBuffer.wrap(bytes);
     }
@@ -89,7 +89,7 @@ final class SnappyStream extends InputStream {
                 return length;
             }
         }
-        throw new IOException("a block of Snappy has a damaged length");
+        throw new IOException("a Snappy block has an invalid length");
     }
 
     @Override

@@ -57,7 +57,7 @@ final class SnapshotFile {
             FileHeader header = new FileHeader();
             header.deserialize(in, "");
             if (header.getMagic() != MAGIC) {
-                throw new IOException(file + " is no snapshot of ZooKeeper");
+                throw new IOException(file + " is not a ZooKeeper snapshot");
             }
             ForeignTree tree = readContent(in);
             long checksum = checked.getChecksum().getValue();
@@ -66,7 +66,7 @@ final class SnapshotFile {
             }
             return tree;
         } catch (EOFException e) {
-            throw new IOException(file + " is cut off", e);
+            throw new IOException(file + " is truncated", e);
         } catch (RuntimeException e) {
             throw new IOException(file + " is damaged: " + e, e);
         }

@@ -28,7 +28,7 @@ public abstract class SnapshotFileCommand extends BaseCommand {
     @Parameters(
             index = "0",
             paramLabel = "FILE",
-            description = "A backup, or a snapshot of a member, plain or in gzip; - reads the standard input.")
+            description = "A backup or a member's snapshot, optionally gzipped; - reads standard input.")
     private Path file = Path.of("");
 
     @Mixin
@@ -47,7 +47,7 @@ public abstract class SnapshotFileCommand extends BaseCommand {
     @Override
     public Integer call() throws IOException {
         if (BackupInput.isStandardInput(file) && Terminals.isInput()) {
-            throw wrongUsage("a backup is not read from a terminal: name a file, or redirect the input");
+            throw wrongUsage("a backup cannot be read from a terminal: name a file, or redirect the input");
         }
         if (!BackupInput.isStandardInput(file) && (!Files.exists(file) || Files.isDirectory(file))) {
             throw wrongUsage("there is no file " + file);

@@ -152,8 +152,7 @@ final class Standing {
         return hasEnoughFolders || (getsProposals && !voters.mayCommitWithout(followers))
                 ? "do not stop ZooKeeper: the servers " + unknown() + " do not answer, and may still vote. Start them,"
                         + " or repeat the command with --stopped if you know that they are stopped"
-                : "do not stop ZooKeeper: for this ensemble, the command has to be repeated with the"
-                        + " folders of its servers";
+                : "do not stop ZooKeeper: for this ensemble, repeat the command with the servers' data directories";
     }
 
     private String instructionWithoutLeader(boolean canEndByFolders) {
@@ -167,7 +166,7 @@ final class Standing {
         }
         return "do not stop the rest of ZooKeeper: "
                 + (unknown().isEmpty()
-                        ? "the leader gave up before it had answered"
+                        ? "the leader stepped down before it answered"
                         : "the servers " + unknown() + " were not seen to stop (see --stopped)")
                 + ". Start the other servers again";
     }

@@ -21,24 +21,23 @@ final class Translation {
 
     /** Settings that change what clients or operators can rely on, unless they are off, and what Grove does instead. */
     private static final List<Map.Entry<String, String>> WITHOUT_EQUAL = List.of(
-            Map.entry("skipACL", "members always check access control lists, so correct the lists before the move"),
-            Map.entry("(client\\.|admin\\.)?portUnification", "a port speaks either TLS or plain text"),
-            Map.entry(
-                    "ssl\\.(quorum\\.)?(crl|ocsp)", "members check no revocations; use certificates of short validity"),
+            Map.entry("skipACL", "members always check ACLs, so correct the ACLs before the move"),
+            Map.entry("(client\\.|admin\\.)?portUnification", "a port uses either TLS or plaintext"),
+            Map.entry("ssl\\.(quorum\\.)?(crl|ocsp)", "members do not check revocation; use short-lived certificates"),
             Map.entry(
                     "ssl\\.(quorum\\.)?(ciphersuites|enabledProtocols|context\\.supplier\\.class)",
                     "members choose protocols and ciphers themselves"),
             Map.entry("(weight|group)\\.\\d+", "each voter has one vote, and a majority decides"),
             Map.entry(
                     "localSessions(Upgrading)?Enabled",
-                    "all sessions are in the log; local ones do not move, so their clients open new ones"),
+                    "all sessions are replicated; local sessions are not moved, so their clients open new ones"),
             Map.entry("X509AuthenticationProvider\\.superUser", "use super.digest, or give the certificate a role"),
             Map.entry("allowSaslFailedClients", "a client whose SASL fails is disconnected"),
-            Map.entry("letAnySaslUserDoX", "only lists and roles give rights"),
+            Map.entry("letAnySaslUserDoX", "only ACLs and roles grant permissions"),
             Map.entry("ensembleAuthName", "clients that send the scheme ensemble get AUTHFAILED"),
-            Map.entry("emulate353TTLNodes", "times to live in the format of 3.5.3 are not recognized"),
-            Map.entry("admin\\.needClientAuth", "the admin port asks for no certificate; use admin.password"),
-            Map.entry("maxCnxns", "members limit the connections of each address, and sessions.max"),
+            Map.entry("emulate353TTLNodes", "TTLs in the 3.5.3 format are not recognized"),
+            Map.entry("admin\\.needClientAuth", "the admin port requests no client certificate; use admin.password"),
+            Map.entry("maxCnxns", "members limit connections per address, and sessions with sessions.max"),
             Map.entry("znode\\.container\\.maxNeverUsedIntervalMs", "a container that never had a child stays"));
 
     /** Settings for ZooKeeper's internals, and for what Grove always does. */
@@ -87,8 +86,8 @@ final class Translation {
         advice.set(ZooKeeperSettings.QUOTA_ENFORCED, zoo.takeSwitch("enforceQuota"), "enforceQuota");
         advice.set(ZooKeeperSettings.READ_ONLY, zoo.takeSwitch("readonlymode.enabled"), "readonlymode.enabled");
         if (zoo.take("metricsProvider.className").isPresent()) {
-            advice.step("metricsProvider.className: let Prometheus read /metrics at admin.port; the"
-                    + " metrics have other names");
+            advice.step("metricsProvider.className: have Prometheus scrape /metrics on admin.port; the metric names"
+                    + " differ");
         }
     }
 
@@ -127,8 +126,8 @@ final class Translation {
         List<String> words = new ArrayList<>(Arrays.asList(list.strip().split("\\s*,\\s*", -1)));
         words.removeIf(String::isEmpty);
         if (words.removeIf(word -> !word.matches("\\*|[a-z]{4}"))) {
-            advice.remark("4lw.commands.whitelist: entries that are no four letter words are left out;"
-                    + " ZooKeeper ignores them, too");
+            advice.remark(
+                    "4lw.commands.whitelist: entries that are not four-letter words are ignored, as in ZooKeeper");
         }
         if (words.removeAll(UNKNOWN_WORDS)) {
             advice.remark("4lw.commands.whitelist: members do not answer gtmk, stmk and hash");
@@ -147,18 +146,18 @@ final class Translation {
                 if (value.matches(OFF) && !name.startsWith("weight.")) {
                     unneeded.add(name);
                 } else {
-                    advice.decide(name + " has no equal: " + kind.getValue());
+                    advice.decide(name + " has no equivalent: " + kind.getValue());
                 }
             });
         }
         unneeded.addAll(zoo.takeAll(NOT_NEEDED).keySet());
         unneeded.removeAll(List.of("dataDir", "dataLogDir"));
         if (!unneeded.isEmpty()) {
-            advice.remark("members need no equal of " + String.join(", ", unneeded));
+            advice.remark("members need no equivalent of " + String.join(", ", unneeded));
         }
         zoo.ignored()
-                .forEach(key -> advice.remark(key
-                        + " is left out: in its file ZooKeeper ignores this name, which is that of a flag of Java"));
+                .forEach(key -> advice.remark(
+                        key + " is left out: it is a JVM flag, which ZooKeeper ignores in its configuration file"));
         zoo.takeAll("(?s).*")
                 .keySet()
                 .forEach(name -> advice.decide(name + " is not known to this check, and is left out"));

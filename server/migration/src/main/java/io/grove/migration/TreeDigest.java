@@ -54,8 +54,9 @@ final class TreeDigest {
 
     /** The logs continue in a later epoch. Only a digest can show that the end of the earlier one is not missing. */
     void changedEpoch(long zxid) {
-        doubt = doubt.or(() -> Optional.of("no digest shows that the logs are complete before the election at zxid 0x"
-                + Long.toHexString(zxid) + ". Use the running ensemble, or pass --ignore-digest if no file is lost"));
+        doubt = doubt.or(() -> Optional.of(
+                "no digest shows that the logs are complete before the election at zxid 0x" + Long.toHexString(zxid)
+                        + ". Use the running ensemble, or pass --ignore-digest if no file is missing"));
     }
 
     /** Why the tree may differ from ZooKeeper's, and what to do. */

@@ -71,10 +71,10 @@ final class TreeNeeds {
         }
         if (bufferBytes > RequestSizes.DATA_BYTES_MAX) {
             advice.remark("jute.maxbuffer is above " + RequestSizes.DATA_BYTES_MAX / MIB
-                    + " MiB, the most data that a znode of Grove can have");
+                    + " MiB, Grove's maximum znode size");
         }
         if (2L * sessions.size() > Settings.SESSIONS_MAX.defaultValue()) {
-            advice.set(Settings.SESSIONS_MAX, 2L * sessions.size(), "twice the sessions of the data");
+            advice.set(Settings.SESSIONS_MAX, 2L * sessions.size(), "twice the number of sessions in the data");
         }
         // The alert for a full state fires at 80 %.
         long forState = HeapShare.STATE.heapFor(stateBytes() * 3 / 2);

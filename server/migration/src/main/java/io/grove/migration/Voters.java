@@ -43,7 +43,7 @@ record Voters(SortedMap<Long, Server> servers, boolean isMajority) {
         String dynamic = config.get("dynamicConfigFile");
         if (!dynamic.isEmpty() && !Files.isRegularFile(config.find(dynamic))) {
             throw new IOException(config.file() + " names the dynamicConfigFile " + dynamic
-                    + ", which is not here: copy it, too, or its lines into that file");
+                    + ", which is missing: copy it too, or copy its lines into the configuration file");
         }
         ZooCfg lines = dynamic.isEmpty() ? config : ZooCfg.read(config.find(dynamic));
         SortedMap<Long, Server> servers = new TreeMap<>();
@@ -72,7 +72,7 @@ record Voters(SortedMap<Long, Server> servers, boolean isMajority) {
         for (Server server : servers.values()) {
             if (server.number() != here && server.host().matches("0\\.0\\.0\\.0|\\[[0:]+]")) {
                 throw new IOException("server." + server.number() + " has the address " + server.host()
-                        + ", which names it only on its own machine: put its host into a copy of the configuration");
+                        + ", which works only on its own machine: put its host name into a copy of the configuration");
             }
         }
     }
@@ -115,9 +115,10 @@ record Voters(SortedMap<Long, Server> servers, boolean isMajority) {
     static void requireProofFor(ForeignTree tree, Collection<Long> proven) throws IOException {
         Voters stored = in(tree);
         if (!stored.servers.isEmpty() && stored.mayCommitWithout(proven)) {
-            throw new IOException("by its data, the ensemble has the voters " + stored.servers.keySet()
-                    + ", and the stopped servers " + proven + " may lack writes of the others. Give the current"
-                    + " configuration, or start ZooKeeper so that the command can ask its servers");
+            throw new IOException("according to its data, the ensemble has the voters " + stored.servers.keySet()
+                    + ", and the stopped servers " + proven
+                    + " may lack writes of the others. Pass the current configuration, or start ZooKeeper so"
+                    + " that the command can query its servers");
         }
     }
 }

@@ -149,7 +149,7 @@ record ZnodeLine(int line, ZnodePath path, Stat stat, Acl acl, byte @Nullable []
         return Stream.of(constants)
                 .filter(constant -> name(constant).equals(name))
                 .findFirst()
-                .orElseThrow(() -> where.wrong("'" + name + "' is none of "
+                .orElseThrow(() -> where.wrong("'" + name + "' is not one of "
                         + Stream.of(constants).map(ZnodeLine::name).toList()));
     }
 }

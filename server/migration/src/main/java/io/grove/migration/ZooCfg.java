@@ -40,7 +40,7 @@ record ZooCfg(Path file, Map<String, String> settings) {
         try {
             read.load(new StringReader(text));
         } catch (IllegalArgumentException e) {
-            throw new IOException(file + " is no configuration of ZooKeeper: it has a malformed Unicode escape", e);
+            throw new IOException(file + " is not a ZooKeeper configuration: it has a malformed Unicode escape", e);
         }
         Map<String, String> settings = new HashMap<>();
         read.stringPropertyNames()
@@ -72,7 +72,7 @@ record ZooCfg(Path file, Map<String, String> settings) {
         }
         if (found.size() > 1) {
             throw new IOException(file + " names the relative path " + name + ", which may be " + found.get(0) + " or "
-                    + found.get(1) + ": run this command in the folder in which ZooKeeper was started");
+                    + found.get(1) + ": run this command in the directory in which ZooKeeper was started");
         }
         return found.isEmpty() ? path : found.get(0);
     }

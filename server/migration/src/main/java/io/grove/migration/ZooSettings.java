@@ -43,7 +43,7 @@ final class ZooSettings {
         if (dynamic.isPresent()) {
             Path file = config.find(dynamic.get());
             if (!Files.isRegularFile(file)) {
-                throw new IOException(config.file() + " names the dynamicConfigFile " + file + ", which is no file");
+                throw new IOException(config.file() + " names the dynamicConfigFile " + file + ", which is not a file");
             }
             left.putAll(ZooCfg.read(file).settings());
             left.remove("version");

@@ -59,7 +59,7 @@ public final class AdminGuard {
     /** Decides about a request. */
     Decision check(ChannelPipeline connection, HttpQuestion request, String path) {
         if (tls != null && connection.get(SslHandler.class) == null) {
-            return new Decision(Answers.line(400, "this port speaks TLS only: use https://"), 0);
+            return new Decision(Answers.line(400, "this port accepts only TLS: use https://"), 0);
         }
         HttpRefusal ofPage = pages.refusal(request);
         if (ofPage != null) {

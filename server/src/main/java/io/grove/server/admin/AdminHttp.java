@@ -137,10 +137,10 @@ public final class AdminHttp implements HttpService, AutoCloseable {
         if (refusal != null) {
             receiver.accept(refusal);
         } else if (!question.isGet()) {
-            receiver.accept(Answers.line(405, "only GET and HEAD").with("allow", "GET, HEAD"));
+            receiver.accept(Answers.line(405, "only GET and HEAD are allowed").with("allow", "GET, HEAD"));
         } else if (page == null) {
-            receiver.accept(
-                    Answers.line(404, "there are /metrics, /livez, /readyz, and /commands/ for those of ZooKeeper"));
+            receiver.accept(Answers.line(
+                    404, "the endpoints are /metrics, /livez, /readyz, and /commands/ for ZooKeeper's commands"));
         } else {
             page.executor().execute(() -> make(page, channel, receiver));
         }
@@ -164,7 +164,7 @@ public final class AdminHttp implements HttpService, AutoCloseable {
             return page.answer().get();
         } catch (RuntimeException | Error defect) {
             LOG.error("event=defect what=admin_page", defect);
-            return Answers.line(500, "a defect of the member");
+            return Answers.line(500, "internal member error");
         }
     }
 

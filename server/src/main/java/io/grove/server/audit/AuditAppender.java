@@ -78,7 +78,7 @@ final class AuditAppender implements AutoCloseable {
             // A deleted file keeps its space while it is open.
             close();
             throw new IOException("only " + (free >> 20) + " MiB are free, and " + (limits.freeBytesMin() >> 20)
-                    + " MiB have to stay free");
+                    + " MiB must remain free");
         }
         OpenFile current = open == null ? reopened() : open;
         if (current != null && isInPlace(current) && !isFull(current, bytes, nowMs)) {

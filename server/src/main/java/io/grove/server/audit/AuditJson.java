@@ -104,7 +104,7 @@ final class AuditJson {
         private static Identity identity(String user) {
             int colon = user.indexOf(':');
             if (colon < 1) {
-                throw new IllegalArgumentException("'" + user + "' is no identity");
+                throw new IllegalArgumentException("'" + user + "' is not an identity");
             }
             return new Identity(user.substring(0, colon), user.substring(colon + 1));
         }

@@ -90,8 +90,8 @@ public final class AuditLog implements AutoCloseable {
                 searches,
                 1,
                 SEARCHES_MAX,
-                () -> new RejectedExecutionException(
-                        SEARCHES_MAX + " searches wait at this member, and this client is among those with most"));
+                () -> new RejectedExecutionException(SEARCHES_MAX
+                        + " audit searches are queued on this member, and this client has its share of them"));
         this.isEnabled = isEnabled;
         this.files = new AuditWriter(member, folder, limits, ticker, queue);
         this.search = new AuditSearch(folder);

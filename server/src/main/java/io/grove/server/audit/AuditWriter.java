@@ -109,7 +109,7 @@ final class AuditWriter {
             LOG.debug("event=audit_not_closed", e);
         }
         if (!queue.isEmpty()) {
-            LOG.warn("event=audit_not_written folder={} cause=\"the member stops\"", folder);
+            LOG.warn("event=audit_not_written folder={} cause=\"the member is stopping\"", folder);
         }
     }
 }

@@ -116,7 +116,7 @@ final class BackupFolder {
         try {
             long written = written(state, ensemble, part);
             if (checksum(part) != written) {
-                throw new IOException("the disk does not return what was written to " + part);
+                throw new IOException("the data read back from " + part + " differs from what was written");
             }
             // This replaces no file, which may be of another ensemble.
             Files.move(part, file);
@@ -182,7 +182,7 @@ final class BackupFolder {
                 long free = Files.getFileStore(folder).getUsableSpace();
                 if (free < freeBytesMin + SPACE_CHECK_BYTES) {
                     throw new IOException("only " + (free >> 20) + " MiB are free in " + folder + ", and "
-                            + (freeBytesMin >> 20) + " MiB have to stay free");
+                            + (freeBytesMin >> 20) + " MiB must remain free");
                 }
             }
             out.write(data, offset, length);

@@ -50,7 +50,7 @@ final class OutsideBackups {
         try (InputStream in = Files.newInputStream(planFile)) {
             String text = new String(in.readNBytes(FILE_BYTES_MAX), StandardCharsets.US_ASCII).strip();
             if (!SECONDS.matcher(text).matches()) {
-                throw new IOException("it does not hold a number of seconds");
+                throw new IOException("it does not contain a number of seconds");
             }
             intervalMs = TimeUnit.SECONDS.toMillis(Long.parseLong(text));
             isPlanBad = false;

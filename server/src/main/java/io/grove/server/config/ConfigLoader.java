@@ -18,7 +18,7 @@ public final class ConfigLoader {
      * A configuration and where each value came from.
      *
      * @param config the configuration
-     * @param effective one line per key: {@code key=value (origin)}
+     * @param effective one line per key that was given: {@code key=value (origin)}
      */
     public record Loaded(GroveConfig config, List<String> effective) {
         /** Copies the list. */
@@ -82,13 +82,13 @@ public final class ConfigLoader {
         // By default a member begins an ensemble only if there is none, so the list may be that of an existing one.
         boolean begins = config.get(Settings.BOOTSTRAP) && values.isGiven(Settings.BOOTSTRAP);
         if (begins && !MEMBER_COUNTS.contains(members.size())) {
-            values.refuse(Settings.MEMBERS, "1, 3 or 5 members, to begin with");
+            values.refuse(Settings.MEMBERS, "1, 3 or 5 members when bootstrap is true");
         }
         if (begins && config.get(Settings.JOIN)) {
             values.refuse(Settings.JOIN, "false when bootstrap is true");
         }
         if (config.get(Settings.JOIN) && members.size() == 1) {
-            values.refuse(Settings.MEMBERS, "this member and some that can be asked, to join");
+            values.refuse(Settings.MEMBERS, "this member and at least one existing member when join is true");
         }
         if (Set.copyOf(ids).size() != ids.size()) {
             values.refuse(Settings.MEMBERS, "each id once");
@@ -126,7 +126,7 @@ public final class ConfigLoader {
                 Settings.ADMIN_PORT, ZooKeeperSettings.PORT, ZooKeeperSettings.SECURE_PORT, Settings.CONSOLE_PORT)) {
             int port = config.get(setting);
             if (port != 0 && taken.contains(port)) {
-                values.refuse(setting, "none of this member's other ports, in members and elsewhere");
+                values.refuse(setting, "a port that this member does not already use, in members or another setting");
             }
             taken.add(port);
         }
@@ -135,8 +135,10 @@ public final class ConfigLoader {
     private static List<String> effective(Values values) {
         List<String> lines = new ArrayList<>();
         for (Setting<?> setting : Settings.ALL) {
-            Values.Given given = requireNonNull(values.given(setting));
-            lines.add(setting.key() + "=" + setting.shown(given.text()) + " (" + given.origin() + ")");
+            if (values.isGiven(setting)) {
+                Values.Given given = requireNonNull(values.given(setting));
+                lines.add(setting.key() + "=" + setting.shown(given.text()) + " (" + given.origin() + ")");
+            }
         }
         return lines;
     }

@@ -9,14 +9,13 @@ public final class HistorySettings {
             "24h",
             0,
             31_536_000_000L,
-            "How long the member keeps its [past](../operate/history.md), with deleted data. 0: not at all."));
+            "Retention time of the [history](../operate/history.md), which includes deleted data. 0 disables it."));
     public static final Setting<Long> DISK_BYTES_MAX = ROWS.add(ValueForms.manyBytes(
             "history.disk.bytes.max",
             "1024MiB",
             0,
             1L << 40,
-            "Size of the files that are kept for this; never more than a tenth of the volume. The oldest are deleted"
-                    + " first."));
+            "Disk space for the history, at most a tenth of the volume. The oldest files are deleted first."));
 
     private HistorySettings() {}
 }

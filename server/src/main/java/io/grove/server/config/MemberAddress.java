@@ -19,8 +19,9 @@ public record MemberAddress(MemberId id, String host, int clientPort, int peerPo
     private static final Pattern FORM =
             Pattern.compile("([A-Za-z0-9_-]{1,63})=(" + HOST + "):(\\d{1,5}):(\\d{1,5}):(\\d{1,5})");
 
-    static final String ALLOWED = "id=host:client-port:peer-port:raft-port with ports from 1 to 65535, "
-            + "the id of letters, digits, '-' and '_', an IPv6 address in brackets";
+    static final String ALLOWED =
+            "id=host:client-port:peer-port:raft-port (id: letters, digits, '-' and '_'; ports: 1 to 65535; IPv6"
+                    + " addresses in brackets)";
 
     /** Reads the form {@code id=host:client:peer:raft}; refuses others with {@link IllegalArgumentException}. */
     public static MemberAddress parse(String text) {

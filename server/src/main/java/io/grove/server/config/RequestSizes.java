@@ -35,7 +35,7 @@ public final class RequestSizes {
         int request = atLeast(
                 Settings.REQUEST_BYTES_MAX,
                 requestBytes(data),
-                data < MIB ? "twice data.bytes.max" : "data.bytes.max and 1MiB",
+                data < MIB ? "twice data.bytes.max" : "data.bytes.max plus 1MiB",
                 config,
                 values);
         int outbox = atLeast(Settings.OUTBOX_BYTES_MAX, request, "request.bytes.max", config, values);

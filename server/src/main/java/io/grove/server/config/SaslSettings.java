@@ -12,26 +12,26 @@ public final class SaslSettings {
 
     public static final Setting<Optional<Path>> JAAS_FILE = ROWS.add(ValueForms.file(
             "sasl.jaas.file",
-            "JAAS file with the users and the keytab for [SASL](../operate/sasl.md) at ZooKeeper's ports. It is read"
-                    + " at the start. Nothing: SASL is refused."));
+            "JAAS file with the users and the keytab for [SASL](../operate/sasl.md) on the ZooKeeper ports."
+                    + " Empty: SASL is rejected."));
     public static final Setting<String> JAAS_SECTION = ROWS.add(ValueForms.matching(
-            "sasl.jaas.section", "Server", "\\S+", "text without spaces", "The section of that file that is used."));
+            "sasl.jaas.section", "Server", "\\S+", "text without spaces", "The JAAS section to use."));
     public static final Setting<List<String>> SUPERUSERS = ROWS.add(new Setting<>(
             "sasl.superusers",
             "",
-            "names without `sasl:`, separated by commas, or nothing",
+            "names without `sasl:`, separated by commas, or empty",
             SaslSettings::names,
-            "Clients that prove one of these names by SASL pass every access check."));
-    public static final Setting<Boolean> REMOVE_HOST = ROWS.add(ValueForms.yesOrNo(
-            "sasl.kerberos.remove.host", "false", "Whether the name of a principal is used without its host."));
-    public static final Setting<Boolean> REMOVE_REALM = ROWS.add(ValueForms.yesOrNo(
-            "sasl.kerberos.remove.realm", "false", "Whether the name of a principal is used without its realm."));
+            "SASL identities that pass every access check."));
+    public static final Setting<Boolean> REMOVE_HOST = ROWS.add(
+            ValueForms.yesOrNo("sasl.kerberos.remove.host", "false", "Removes the host from principal names."));
+    public static final Setting<Boolean> REMOVE_REALM = ROWS.add(
+            ValueForms.yesOrNo("sasl.kerberos.remove.realm", "false", "Removes the realm from principal names."));
     public static final Setting<String> RULES = ROWS.add(ValueForms.matching(
             "sasl.kerberos.rules",
             "DEFAULT",
             "(?s).+",
             "rules, separated by spaces",
-            "The [rules](../operate/sasl.md#names-of-principals) that give a principal its short name, as in"
+            "[Rules](../operate/sasl.md#names-of-principals) that map principals to short names, as in"
                     + " `auth_to_local`."));
 
     private SaslSettings() {}

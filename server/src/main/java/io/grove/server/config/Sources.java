@@ -137,8 +137,8 @@ final class Sources {
         String text = line.substring(equals + 1).strip();
         Integer before = seen.put(key, number);
         if (before != null) {
-            values.problem(shown(key, text) + " is not allowed; allowed: each key once, it stands in line " + before
-                    + " already; from: " + origin);
+            values.problem(shown(key, text) + " is not allowed; allowed: each key once, but it is already on line "
+                    + before + "; from: " + origin);
         } else {
             take(key, withoutComment(key, text, origin), origin);
         }
@@ -151,8 +151,10 @@ final class Sources {
         if (isQuoted || !comment.find()) {
             return text;
         }
-        values.problem(key + " has a comment after its value; allowed: a comment in a line of its own, or quotes"
-                + " around a value with ' #'; from: " + origin);
+        values.problem(key
+                + " has a comment after its value; allowed: a comment on a separate line, or quotes around a value"
+                + " with ' #'; from: "
+                + origin);
         return text.substring(0, comment.start());
     }
 
@@ -163,9 +165,8 @@ final class Sources {
             return;
         }
         String near = Spelling.nearest(key, keys, 4);
-        String hint = near == null
-                ? "see docs/reference/configuration.md for the keys there are;"
-                : "did you mean " + near + "?";
+        String hint =
+                near == null ? "see docs/reference/configuration.md for the valid keys;" : "did you mean " + near + "?";
         values.problem(shown(key, text) + " is not a known key; " + hint + " from: " + origin);
     }
 

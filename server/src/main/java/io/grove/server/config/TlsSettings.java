@@ -19,53 +19,49 @@ public final class TlsSettings {
 
     public static final Setting<Optional<Path>> CLIENT_TLS_CERTIFICATE_FILE = ROWS.add(file(
             "client.tls.certificate.file",
-            "File with the certificate that this member shows to clients and the intermediate ones, in"
-                    + " [any form](../operate/tls.md#forms-of-files). If given, the client port speaks TLS only."));
-    public static final Setting<Optional<Path>> CLIENT_TLS_KEY_FILE = ROWS.add(
-            file("client.tls.key.file", "File with the private key of that certificate. It may be the same file."));
+            "The certificate chain presented to clients, in [any supported"
+                    + " format](../operate/tls.md#forms-of-files). If set, the client port accepts only TLS."));
+    public static final Setting<Optional<Path>> CLIENT_TLS_KEY_FILE =
+            ROWS.add(file("client.tls.key.file", "The certificate's private key. It may be the same file."));
     public static final Setting<Optional<Path>> CLIENT_TLS_KEY_PASSWORD_FILE = ROWS.add(file(
             "client.tls.key.password.file",
-            "File with the password of that key, if it is encrypted or in a key store."));
-    public static final Setting<Optional<Path>> CLIENT_TLS_TRUST_FILE = ROWS.add(file(
-            "client.tls.trust.file", "File with the certificates of the authorities that sign clients' certificates."));
-    public static final Setting<Optional<Path>> CLIENT_TLS_TRUST_PASSWORD_FILE = ROWS.add(file(
-            "client.tls.trust.password.file",
-            "File with the password of that file, if it is a trust store that needs one."));
+            "File with the key's password, if the key is encrypted or in a key store."));
+    public static final Setting<Optional<Path>> CLIENT_TLS_TRUST_FILE =
+            ROWS.add(file("client.tls.trust.file", "The CA certificates for verifying client certificates."));
+    public static final Setting<Optional<Path>> CLIENT_TLS_TRUST_PASSWORD_FILE =
+            ROWS.add(file("client.tls.trust.password.file", "File with the trust store's password, if it needs one."));
     public static final Setting<ClientAuth> CLIENT_TLS_CLIENT_AUTH = ROWS.add(choice(
             "client.tls.client.auth",
             ClientAuth.NONE,
-            "Whether clients present a certificate, which becomes one of their identities. `required` refuses clients"
-                    + " without one."));
+            "Whether clients present a certificate (mTLS), which becomes one of their identities. `required`"
+                    + " rejects clients without one."));
     public static final Setting<Long> CLIENT_TLS_RELOAD_INTERVAL = ROWS.add(duration(
             "client.tls.reload.interval",
             "10s",
             100,
             3_600_000,
-            "How often the member checks whether these files were renewed; SIGHUP checks at once. New connections"
-                    + " use the new ones."));
+            "How often all TLS files are checked for changes; SIGHUP checks immediately. New connections use"
+                    + " the new files."));
 
     public static final Setting<PeerTls.Mode> PEER_TLS_MODE = ROWS.add(choice(
             "peer.tls.mode",
             PeerTls.Mode.OFF,
-            "Whether members speak TLS with each other, on the peer and the Raft port. `accept`: with those that do,"
-                    + " and plain text with others. `required`: TLS only. A running ensemble"
-                    + " [goes through `accept`](../operate/tls.md#tls-between-members)."));
+            "mTLS on the peer and Raft ports. `accept`: TLS with members that support it, plaintext with"
+                    + " others. `required`: TLS only. A running ensemble [switches through"
+                    + " `accept`](../operate/tls.md#tls-between-members)."));
     public static final Setting<Optional<Path>> PEER_TLS_CERTIFICATE_FILE = ROWS.add(file(
             "peer.tls.certificate.file",
-            "File with the certificate that this member shows to others and the intermediate ones. It has"
-                    + " to name the member's host as `members` does. Nothing: `client.tls.certificate.file`."));
-    public static final Setting<Optional<Path>> PEER_TLS_KEY_FILE = ROWS.add(file(
-            "peer.tls.key.file", "File with the private key of that certificate. Nothing: `client.tls.key.file`."));
-    public static final Setting<Optional<Path>> PEER_TLS_KEY_PASSWORD_FILE = ROWS.add(file(
-            "peer.tls.key.password.file",
-            "File with the password of that key. Nothing: `client.tls.key.password.file`."));
-    public static final Setting<Optional<Path>> PEER_TLS_TRUST_FILE = ROWS.add(file(
-            "peer.tls.trust.file",
-            "File with the certificates of the authorities that sign members' certificates. Nothing:"
-                    + " `client.tls.trust.file`. All these files are checked every `client.tls.reload.interval`."));
+            "The certificate chain presented to other members. It must name the member's host as in `members`."
+                    + " Empty: `client.tls.certificate.file`."));
+    public static final Setting<Optional<Path>> PEER_TLS_KEY_FILE =
+            ROWS.add(file("peer.tls.key.file", "The certificate's private key. Empty: `client.tls.key.file`."));
+    public static final Setting<Optional<Path>> PEER_TLS_KEY_PASSWORD_FILE = ROWS.add(
+            file("peer.tls.key.password.file", "File with the key's password. Empty: `client.tls.key.password.file`."));
+    public static final Setting<Optional<Path>> PEER_TLS_TRUST_FILE = ROWS.add(
+            file("peer.tls.trust.file", "The CA certificates for verifying members. Empty: `client.tls.trust.file`."));
     public static final Setting<Optional<Path>> PEER_TLS_TRUST_PASSWORD_FILE = ROWS.add(file(
             "peer.tls.trust.password.file",
-            "File with the password of that trust store. Nothing: `client.tls.trust.password.file`."));
+            "File with the trust store's password. Empty: `client.tls.trust.password.file`."));
 
     private TlsSettings() {}
 
@@ -82,13 +78,13 @@ public final class TlsSettings {
             values.refuse(Settings.ADMIN_TLS, "false, unless client.tls.certificate.file is given");
         }
         if (hasCertificate && !hasKey) {
-            values.refuse(CLIENT_TLS_CERTIFICATE_FILE, "nothing, unless client.tls.key.file is given");
+            values.refuse(CLIENT_TLS_CERTIFICATE_FILE, "empty, unless client.tls.key.file is given");
         }
         if (hasKey && !hasCertificate) {
-            values.refuse(CLIENT_TLS_KEY_FILE, "nothing, unless client.tls.certificate.file is given");
+            values.refuse(CLIENT_TLS_KEY_FILE, "empty, unless client.tls.certificate.file is given");
         }
         if (hasTrust && !asksClients) {
-            values.refuse(CLIENT_TLS_TRUST_FILE, "nothing, as client.tls.client.auth is none");
+            values.refuse(CLIENT_TLS_TRUST_FILE, "empty, because client.tls.client.auth is none");
         }
         if (asksClients && !hasCertificate) {
             values.refuse(CLIENT_TLS_CLIENT_AUTH, "none, unless client.tls.certificate.file is given");
@@ -96,10 +92,10 @@ public final class TlsSettings {
             values.refuse(CLIENT_TLS_CLIENT_AUTH, "none, unless client.tls.trust.file is given");
         }
         if (config.get(PEER_TLS_CERTIFICATE_FILE).isPresent() != (peerKey(config) != null)) {
-            values.refuse(PEER_TLS_CERTIFICATE_FILE, "a file exactly when peer.tls.key.file is given");
+            values.refuse(PEER_TLS_CERTIFICATE_FILE, "a file if and only if peer.tls.key.file is given");
         }
         if (!hasKey && config.get(CLIENT_TLS_KEY_PASSWORD_FILE).isPresent()) {
-            values.refuse(CLIENT_TLS_KEY_PASSWORD_FILE, "nothing, unless client.tls.certificate.file is given");
+            values.refuse(CLIENT_TLS_KEY_PASSWORD_FILE, "empty, unless client.tls.certificate.file is given");
         }
         if (config.get(PEER_TLS_MODE) != PeerTls.Mode.OFF && peerFiles(config) == null) {
             values.refuse(

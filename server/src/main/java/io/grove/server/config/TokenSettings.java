@@ -9,32 +9,29 @@ public final class TokenSettings {
 
     public static final Setting<Optional<Path>> ISSUERS_FILE = ROWS.add(ValueForms.file(
             "jwt.issuers.file",
-            "File with the [issuers of tokens](../operate/tokens.md#the-file-of-issuers) that this member accepts."
-                    + " It is read at the start."));
+            "File with the [token issuers](../operate/tokens.md#the-file-of-issuers) that this member accepts."));
     public static final Setting<Long> KEYS_REFRESH_INTERVAL = ROWS.add(ValueForms.duration(
             "jwt.keys.refresh.interval",
             "5m",
             1_000,
             86_400_000,
-            "How often the member fetches the keys of each issuer. A key that the issuer has withdrawn is accepted"
-                    + " until then."));
+            "How often each issuer's keys are fetched. A withdrawn key is accepted until the next fetch."));
     public static final Setting<Boolean> KUBERNETES = ROWS.add(ValueForms.yesOrNo(
             "jwt.kubernetes",
             "false",
-            "Whether this member accepts the tokens of the [service accounts](../operate/tokens.md#kubernetes) of its"
-                    + " cluster, as the issuer `k8s`."));
+            "Accepts Kubernetes [service account tokens](../operate/tokens.md#kubernetes), as the issuer `k8s`."));
     public static final Setting<String> KUBERNETES_AUDIENCE = ROWS.add(ValueForms.matching(
             "jwt.kubernetes.audience",
             "grove",
             "\\S+",
             "text without spaces",
-            "The audience that these tokens must name."));
+            "The audience that service account tokens must name."));
     public static final Setting<String> KUBERNETES_API = ROWS.add(ValueForms.matching(
             "jwt.kubernetes.api",
             "",
             "|[A-Za-z0-9.:\\[\\]-]+:\\d{1,5}",
-            "host:port, or nothing",
-            "The API of Kubernetes that has their keys. It is called with `kubernetes.account.folder`. Nothing:"
+            "host:port, or empty",
+            "The Kubernetes API that serves the signing keys, called with `kubernetes.account.folder`. Empty:"
                     + " `kubernetes.api`."));
 
     private TokenSettings() {}

@@ -14,7 +14,7 @@ final class TracingEndpoint {
     private TracingEndpoint() {}
 
     static Setting<Optional<URI>> setting(String key, String meaning) {
-        String allowed = "http or https URL without user, query and fragment, or nothing";
+        String allowed = "http or https URL without user, query and fragment, or empty";
         return new Setting<>(
                 key, "", allowed, text -> text.isEmpty() ? Optional.empty() : Optional.of(read(text)), meaning);
     }
@@ -31,7 +31,7 @@ final class TracingEndpoint {
     /** The members inside the tests of users come without the libraries. */
     static void check(GroveConfig config, Values values) {
         if (config.get(Settings.TRACING_ENDPOINT).isPresent() && TracingEndpoint.class.getResource(EXPORTER) == null) {
-            values.refuse(Settings.TRACING_ENDPOINT, "nothing, for OpenTelemetry's exporter is not on the class path");
+            values.refuse(Settings.TRACING_ENDPOINT, "empty, as the OpenTelemetry exporter is not on the class path");
         }
     }
 }

@@ -103,19 +103,19 @@ final class ValueForms {
     /** A folder, which has to be given. */
     static Setting<Path> folder(String key, String meaning) {
         Function<String, Path> parser = text -> path(require(text.matches("[^\\x00\\n\\r]+"), text));
-        return new Setting<>(key, null, "path of a folder", parser, meaning);
+        return new Setting<>(key, null, "a directory path", parser, meaning);
     }
 
     /** A value that may be left out; so its default is nothing. */
     static Setting<Optional<Path>> file(String key, String meaning) {
         Function<String, Optional<Path>> parser = text -> text.isEmpty() ? Optional.empty() : Optional.of(path(text));
-        return new Setting<>(key, "", "path of a file, or nothing", parser, meaning);
+        return new Setting<>(key, "", "a file path, or empty", parser, meaning);
     }
 
     /** A folder that may be left out. */
     static Setting<Optional<Path>> optionalFolder(String key, String meaning) {
         return new Setting<>(
-                key, "", "path of a folder, or nothing", file(key, meaning).parser(), meaning);
+                key, "", "a directory path, or empty", file(key, meaning).parser(), meaning);
     }
 
     /** A shell replaces {@code ~/} only at the beginning of a word, so not in {@code --data=~/grove}. */
@@ -143,7 +143,7 @@ final class ValueForms {
     }
 
     static Setting<List<MemberAddress>> members(String key, String meaning) {
-        String allowed = MemberAddress.ALLOWED + "; several separated by commas";
+        String allowed = MemberAddress.ALLOWED + ", separated by commas";
         return new Setting<>(key, null, allowed, ValueForms::memberList, meaning);
     }
 

@@ -56,8 +56,8 @@ final class Values {
     <T> @Nullable T read(Setting<T> setting) {
         Given given = given(setting);
         if (given == null) {
-            problem(setting.key() + " is missing; allowed: " + setting.allowed() + "; give it as --" + setting.key()
-                    + "=..., as " + setting.variable() + " or in the file");
+            problem(setting.key() + " is missing; allowed: " + setting.allowed() + "; set it with --" + setting.key()
+                    + "=..., with " + setting.variable() + " or in the file");
             return null;
         }
         try {

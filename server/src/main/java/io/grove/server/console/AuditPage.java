@@ -58,9 +58,9 @@ final class AuditPage implements Page {
         String tenant = visit.parameter("tenant", "");
         Visibility visibility = Visibility.of(core.state(), calls.viewer(visit).caller());
         if (!since.matches("[0-9]{1,18}") || !until.matches("[0-9]{1,18}")) {
-            receiver.accept(refusals.badArguments(visit.question(), "since_ms and until_ms are times in milliseconds"));
+            receiver.accept(refusals.badArguments(visit.question(), "since_ms and until_ms must be in milliseconds"));
         } else if (!limit.matches("[1-9][0-9]{0,3}") || Integer.parseInt(limit) > LIMIT_MAX) {
-            receiver.accept(refusals.badArguments(visit.question(), "limit is 1 to " + LIMIT_MAX));
+            receiver.accept(refusals.badArguments(visit.question(), "limit must be 1 to " + LIMIT_MAX));
         } else if (!visibility.isEmpty() && (tenant.isEmpty() || visibility.seesTenant(tenant))) {
             ListAuditRecordsRequest request = ListAuditRecordsRequest.newBuilder()
                     .setPath(visit.parameter("path", ""))

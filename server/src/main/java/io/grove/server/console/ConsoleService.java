@@ -85,7 +85,7 @@ final class ConsoleService implements HttpService, AutoCloseable {
 
     private static RuntimeException tooManyPages() {
         return new RejectedExecutionException(WAITING_PAGES_MAX
-                + " pages of locks and history wait at this member, and this client is among those with most");
+                + " lock and history requests are queued on this member, and this client has its share of them");
     }
 
     /** Where the consoles of all members may be, as sources of a policy. When one has gone, its page looks there. */
@@ -145,7 +145,7 @@ final class ConsoleService implements HttpService, AutoCloseable {
         }
         boolean isOpen = route != null && route.isOpen();
         if (!isOpen && entrance.whyClosed(connection, Login.proven(login)) != null) {
-            return refusals.notLoggedIn(question, "log in first, or show a certificate");
+            return refusals.notLoggedIn(question, "log in first, or present a client certificate");
         }
         return route == null && !gate.allows(question) ? refusals.readOnly(question) : null;
     }

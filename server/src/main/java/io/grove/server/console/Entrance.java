@@ -99,13 +99,13 @@ final class Entrance {
                 && !Login.isVerified(proven)
                 && CertificateIdentity.of(connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION))
                         .isEmpty()) {
-            return "without a certificate in the browser, a login here needs a user's secret, a token, or the password"
-                    + " of the superuser";
+            return "without a client certificate, logging in needs a user's secret, a token, or the superuser's"
+                    + " password";
         }
         return credentials.refusalOfStranger(calls.caller(connection, proven)) == null
                 ? null
-                : "this member requires authentication: a login needs a user's secret, a token, or a password that a"
-                        + " role names";
+                : "this member requires authentication: log in with a user's secret, a token, or a digest identity"
+                        + " that is bound to a role";
     }
 
     /**

@@ -95,8 +95,8 @@ final class LiveCall implements MemberStream.Receiver, LiveCallSlots.Holder {
             feed.refuse(new Refusals(calls)
                     .busy(
                             visit.question(),
-                            "this member's console has " + LiveCallSlots.MAX
-                                    + " live pages and searches, and this client is among those with most"));
+                            "this member's console is serving " + LiveCallSlots.MAX
+                                    + " live pages and searches, and this client has its share of them"));
         });
     }
 

@@ -75,8 +75,8 @@ final class LoginPage implements Page {
                 || !USER.matcher(user).matches()) {
             receiver.accept(refusals.badArguments(
                     visit.question(),
-                    "a login is {\"user\": ..., \"password\": ...} or {\"token\": ...}; the name has 1 to 200"
-                            + " characters and no colon"));
+                    "a login must be {\"user\": ..., \"password\": ...} or {\"token\": ...}; the name must"
+                            + " have 1 to 200 characters and no colon"));
         } else {
             Shown shown = new Shown(user, Identity.DIGEST, user + ":" + password);
             if (Credentials.isPassword(shown.scheme(), shown.bytes())) {
@@ -129,12 +129,12 @@ final class LoginPage implements Page {
                 new PasswordGuard.Origin(calls.caller(visit.connection(), Caller.ANONYMOUS), SessionId.NONE, null),
                 shown.scheme(),
                 shown.bytes());
-        String wrong = "this is not the password of " + shown.user();
+        String wrong = "wrong password for " + shown.user();
         Runnable answer = switch (verdict.outcome()) {
             // The login refuses an invalid credential, and says why.
             case ACCEPTED, INVALID -> () -> logIn(visit, shown, receiver);
             case TOLERATED -> () -> receiver.accept(refusals.notLoggedIn(visit.question(), wrong));
-            case WRONG -> () -> receiver.accept(tooMany(visit, wrong + ", and too many wrong ones were tried"));
+            case WRONG -> () -> receiver.accept(tooMany(visit, wrong + ", and there were too many failed attempts"));
             case BUSY -> () -> receiver.accept(tooMany(visit, PasswordGuard.BUSY));
         };
         Future<?> unused = visit.loop().schedule(answer, verdict.waitMs(), TimeUnit.MILLISECONDS);

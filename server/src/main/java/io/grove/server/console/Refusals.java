@@ -38,7 +38,7 @@ record Refusals(JsonCalls calls) {
                 403,
                 Code.PERMISSION_DENIED,
                 AUTH_FAILED,
-                "the header " + Entrance.TOKEN + " is not the token of api/self");
+                "the header " + Entrance.TOKEN + " does not match the token from api/self");
     }
 
     HttpAnswer foreignPage(HttpQuestion question, HttpRefusal why) {
@@ -64,8 +64,8 @@ record Refusals(JsonCalls calls) {
     }
 
     HttpAnswer wrongMethod(HttpQuestion question, String allowed) {
-        HttpAnswer answer = calls.refused(
-                question, 405, Code.UNIMPLEMENTED, "UNIMPLEMENTED", "this address takes " + allowed + " only");
+        HttpAnswer answer =
+                calls.refused(question, 405, Code.UNIMPLEMENTED, "UNIMPLEMENTED", "this URL accepts only " + allowed);
         answer.headers().put("allow", allowed);
         return answer;
     }
@@ -77,7 +77,7 @@ record Refusals(JsonCalls calls) {
 
     HttpAnswer late(HttpQuestion question) {
         return calls.refused(
-                question, 408, Code.INVALID_ARGUMENT, "BAD_ARGUMENTS", "the body was not complete in time");
+                question, 408, Code.INVALID_ARGUMENT, "BAD_ARGUMENTS", "the request body did not arrive in time");
     }
 
     /** A limit is reached; the client should wait for so many seconds. */
@@ -93,7 +93,7 @@ record Refusals(JsonCalls calls) {
     }
 
     HttpAnswer defect(HttpQuestion question) {
-        return calls.refused(question, 500, Code.INTERNAL, "INTERNAL", "a defect of the member, which has logged it");
+        return calls.refused(question, 500, Code.INTERNAL, "INTERNAL", "internal error; see the member's log");
     }
 
     /**

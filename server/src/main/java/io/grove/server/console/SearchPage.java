@@ -41,11 +41,11 @@ final class SearchPage implements Page, AutoCloseable {
         List<String> in = List.of(visit.parameter("in", "path,data").split(",", -1));
         String limit = visit.parameter("limit", "500");
         if (text.isEmpty() || text.length() > TEXT_MAX) {
-            refuse(visit, receiver, "text has to have 1 to " + TEXT_MAX + " characters");
+            refuse(visit, receiver, "text must have 1 to " + TEXT_MAX + " characters");
         } else if (!PLACES.containsAll(in)) {
-            refuse(visit, receiver, "in is path, data, or path,data");
+            refuse(visit, receiver, "the parameter 'in' must be path, data, or path,data");
         } else if (!limit.matches("[1-9][0-9]{0,4}") || Integer.parseInt(limit) > MATCHES_MAX) {
-            refuse(visit, receiver, "limit is 1 to " + MATCHES_MAX);
+            refuse(visit, receiver, "limit must be 1 to " + MATCHES_MAX);
         } else {
             Search search = new Search(
                     new SearchedText(text), in.contains("path"), in.contains("data"), Integer.parseInt(limit), worker);

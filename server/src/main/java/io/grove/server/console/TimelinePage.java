@@ -78,8 +78,7 @@ final class TimelinePage implements Page {
         }
         if (!visibility.seesPath(path.value())) {
             receiver.accept(refusals.badArguments(
-                    visit.question(),
-                    "without the duty OBSERVE, the timeline is only for the subtrees of your tenants"));
+                    visit.question(), "without the duty OBSERVE, the timeline is available only within your tenants"));
             return;
         }
         ListAuditRecordsRequest request = ListAuditRecordsRequest.newBuilder()

@@ -45,7 +45,7 @@ final class UndeletePage implements Page {
     public void answer(Visit visit, Consumer<HttpAnswer> receiver) {
         String before = visit.parameter("before", "0");
         if (!before.matches("[0-9]{1,18}")) {
-            receiver.accept(refusals.badArguments(visit.question(), "before is a zxid"));
+            receiver.accept(refusals.badArguments(visit.question(), "the parameter 'before' must be a zxid"));
             return;
         }
         ZnodePath path = refusals.path(visit, receiver);

@@ -35,7 +35,7 @@ final class WatchPage implements Page, LiveCall.Translation {
         String last = visit.question().header("last-event-id");
         String after = last == null || last.isEmpty() ? visit.parameter("after", "") : last;
         if (!after.matches("[0-9]{0,18}")) {
-            receiver.accept(refusals.badArguments(visit.question(), "'" + after + "' is no zxid"));
+            receiver.accept(refusals.badArguments(visit.question(), "'" + after + "' is not a zxid"));
             return;
         }
         new LiveCall(calls, visit, receiver, slots, this)

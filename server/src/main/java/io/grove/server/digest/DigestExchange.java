@@ -251,9 +251,9 @@ public final class DigestExchange {
             });
             String what = describe(own.getKey(), own.getValue(), digests);
             if (verdict == Verdict.DIFFERS) {
-                return what + "; a majority says otherwise";
+                return what + "; the majority has a different digest";
             } else if (verdict == Verdict.DOUBTFUL) {
-                nowDoubtful = what + "; too few members answer to say who is right";
+                nowDoubtful = what + "; too few members respond to determine which state is correct";
             }
         }
         report(others);
@@ -274,7 +274,7 @@ public final class DigestExchange {
 
     private String describe(long zxid, long own, Map<MemberId, Long> digests) {
         StringBuilder text = new StringBuilder(String.format(
-                "the state of member %s is not that of the others: at zxid %d its digest is %016x", self, zxid, own));
+                "the state of member %s differs from the others': at zxid %d its digest is %016x", self, zxid, own));
         digests.forEach((member, digest) -> text.append(String.format(", that of %s %016x", member, digest)));
         return text.toString();
     }

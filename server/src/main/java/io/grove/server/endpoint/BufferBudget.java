@@ -63,11 +63,11 @@ public final class BufferBudget {
 
     /** The answer for a client whose bytes were not taken. */
     public Refusal refusal() {
-        String what = limit == Overload.BYTES ? "requests that are being read" : "answers that are being sent";
+        String what = limit == Overload.BYTES ? "incoming requests" : "outgoing responses";
         return Refusal.overloaded(
                 limit,
                 "this member has " + bytesMax + " bytes for " + what
-                        + ", and a connection may hold no more than is free",
+                        + ", and no connection may hold more than remains free",
                 RETRY_AFTER_MS);
     }
 

@@ -29,7 +29,7 @@ public final class EndpointTls {
         try {
             trust = AdvancedTlsX509TrustManager.newBuilder().build();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java has no trust managers", e);
+            throw new IllegalStateException("this JVM has no trust managers", e);
         }
         certificates.add(config.files(), config.reloadMs(), CertificateCheck.forClients(), this::use);
     }
@@ -63,7 +63,7 @@ public final class EndpointTls {
         try {
             return context.build();
         } catch (SSLException e) {
-            throw new IllegalStateException("this Java has no TLS", e);
+            throw new IllegalStateException("this JVM does not support TLS", e);
         }
     }
 }

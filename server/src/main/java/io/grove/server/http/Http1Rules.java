@@ -85,7 +85,7 @@ final class Http1Rules {
             int status = why instanceof TooLongHttpLineException
                     ? 414
                     : why instanceof TooLongHttpHeaderException ? 431 : 400;
-            return new HttpRefusal(status, "this is no request of HTTP: " + why.getMessage());
+            return new HttpRefusal(status, "this is not an HTTP request: " + why.getMessage());
         }
         HttpVersion version = request.protocolVersion();
         if (!version.protocolName().equals("HTTP") || version.majorVersion() != 1) {
@@ -93,14 +93,14 @@ final class Http1Rules {
         }
         List<String> hosts = request.headers().getAll(HttpHeaderNames.HOST);
         if (hosts.size() > 1 || (hosts.isEmpty() && version.minorVersion() > 0)) {
-            return new HttpRefusal(400, "a request has one Host header, not " + hosts.size());
+            return new HttpRefusal(400, "a request must have one Host header, not " + hosts.size());
         }
         if (!hosts.isEmpty() && !HOST.matcher(hosts.get(0)).matches()) {
-            return new HttpRefusal(400, "the Host header is no host with a port");
+            return new HttpRefusal(400, "the Host header is not a valid host and port");
         }
         String expected = request.headers().get(HttpHeaderNames.EXPECT);
         if (expected != null && !expected.isEmpty() && !expected.equalsIgnoreCase("100-continue")) {
-            return new HttpRefusal(417, "a request can only expect 100-continue");
+            return new HttpRefusal(417, "the only supported Expect header is 100-continue");
         }
         return refusalOfCodings(request.headers().getAll(HttpHeaderNames.TRANSFER_ENCODING));
     }

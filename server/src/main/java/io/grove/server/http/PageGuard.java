@@ -50,14 +50,14 @@ public final class PageGuard {
         if (origin != null) {
             return origins.allow(question)
                     ? null
-                    : new HttpRefusal(403, "pages of '" + origin + "' may not call this member: see http.origins");
+                    : new HttpRefusal(403, "the origin '" + origin + "' may not call this member: see http.origins");
         }
         // Browsers send Origin with all other methods.
         if (!question.isGet() || !isFromBrowser(question)) {
             return null;
         }
         return isFromOtherOrigin(question) && !"navigate".equals(question.header("sec-fetch-mode"))
-                ? new HttpRefusal(403, "other pages may link to this address, but not load it")
+                ? new HttpRefusal(403, "other sites may link to this URL, but not load it")
                 : refusalOfHost(question);
     }
 
@@ -72,7 +72,7 @@ public final class PageGuard {
         HttpRefusal refusal = refusalOfHost(question);
         boolean isForeign = isFromOtherOrigin(question) || (question.header(ORIGIN) != null && !hasOwnHeader);
         return refusal == null && isApi && isForeign
-                ? new HttpRefusal(403, "only pages of the console may ask for this")
+                ? new HttpRefusal(403, "only the console's own pages may send this request")
                 : refusal;
     }
 

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  * case, which gRPC reports to programs of every language as PERMISSION_DENIED.
  */
 public final class PlainTextRefusal {
-    private static final String WHY = "this port speaks TLS only";
+    private static final String WHY = "this port accepts only TLS";
 
     /** How long the other side may take to read the answer. */
     private static final long REFUSAL_MS = 5_000;

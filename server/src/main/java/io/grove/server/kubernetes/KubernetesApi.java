@@ -137,13 +137,13 @@ public final class KubernetesApi {
         if (answer.statusCode() != OK) {
             throw new KubernetesException(
                     answer.statusCode(),
-                    "Kubernetes answers " + answer.statusCode() + " for " + object + reason(answer.body()));
+                    "Kubernetes returned " + answer.statusCode() + " for " + object + reason(answer.body()));
         }
         try {
             return reader.apply(JsonParser.parseString(answer.body()).getAsJsonObject());
         } catch (RuntimeException e) {
             // Gson has many types for this. Their messages may quote the answer, and with it a key.
-            throw new KubernetesException("the answer of Kubernetes for " + object + " has an unknown form");
+            throw new KubernetesException("the Kubernetes response for " + object + " has an unknown format");
         }
     }
 

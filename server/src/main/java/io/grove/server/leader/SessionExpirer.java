@@ -189,7 +189,7 @@ public final class SessionExpirer {
         boolean wasWaiting = isWaitingForStorm;
         isWaitingForStorm = storm.isOn(countedMs, leases.size()) && rushGraceMs > 0;
         if (isWaitingForStorm && !wasWaiting) {
-            LOG.info("event=expiry_delayed grace_ms={} reason=\"many clients are attaching\"", rushGraceMs);
+            LOG.info("event=expiry_delayed grace_ms={} reason=\"many clients are reconnecting\"", rushGraceMs);
         } else if (wasWaiting && !isWaitingForStorm) {
             LOG.info("event=expiry_resumed");
         }

@@ -54,9 +54,9 @@ final class AffiliationRules {
         if (!countsOnSelf || !isMajority(ids, newest.membership())) {
             return Optional.empty();
         }
-        return Optional.of("the data folder belongs to " + self.ensembleText() + ", but members "
-                + ids.stream().map(MemberId::value).sorted().collect(Collectors.joining(", ")) + " count on member "
-                + self.member().id() + " for " + newest.identity().ensembleText()
+        return Optional.of("the data directory belongs to " + self.ensembleText() + ", but members "
+                + ids.stream().map(MemberId::value).sorted().collect(Collectors.joining(", ")) + " list member "
+                + self.member().id() + " as part of " + newest.identity().ensembleText()
                 + ": mount the right volume, or replace this member");
     }
 

@@ -122,9 +122,9 @@ public final class DataDirectoryCheck {
                 .ifPresent(other -> {
                     throw new CompletionException(new StartRefusedException(
                             Reason.FOLDER_IN_USE,
-                            "member '" + self.id() + "' runs already, at "
+                            "member '" + self.id() + "' is already running at "
                                     + other.self().peerAddress()
-                                    + ", with another copy of this data folder: stop it first"));
+                                    + ", with another copy of this data directory: stop it first"));
                 });
     }
 

@@ -86,13 +86,13 @@ final class LeaderChanges {
         if (!applicant.matches(found.self())) {
             throw new ChangeRefusedException(
                     RefusalReason.MEMBER_NOT_READY,
-                    "at " + applicant.peerAddress() + " answers another member than the one named: " + found.self());
+                    "the member at " + applicant.peerAddress() + " is not the one that was named: " + found.self());
         }
         if (found.isAdmitted() || !found.isWith(members)) {
             throw new ChangeRefusedException(
                     RefusalReason.MEMBER_NOT_READY,
                     "member " + found.self().id() + " at " + applicant.peerAddress()
-                            + " is not waiting to be added: start it with join and an empty data folder");
+                            + " is not waiting to be added: start it with join=true and an empty data directory");
         }
         return found.self();
     }
@@ -111,7 +111,7 @@ final class LeaderChanges {
     private static ChangeRefusedException exists(Member member) {
         return new ChangeRefusedException(
                 RefusalReason.MEMBER_EXISTS,
-                "id and addresses belong to one member only, and there is " + member.id() + " with client address "
+                "ids and addresses must be unique, and member " + member.id() + " already has client address "
                         + member.clientAddress() + ", peer address " + member.peerAddress() + ", Raft address "
                         + member.raftAddress());
     }
@@ -136,7 +136,7 @@ final class LeaderChanges {
         Membership now = steps.settled();
         Member member = find(now, id);
         if (now.hasVoter(id)) {
-            throw new ChangeRefusedException(RefusalReason.MEMBER_EXISTS, "member " + id + " has a vote already");
+            throw new ChangeRefusedException(RefusalReason.MEMBER_EXISTS, "member " + id + " is already a voter");
         }
         requireReady(member, order);
         Membership wanted = with(now, add(now.voters(), member), without(now.listeners(), id));
@@ -149,7 +149,7 @@ final class LeaderChanges {
         steps.requireCaughtUp(member, order.timeoutMs());
         if (!noted(member)) {
             throw new ChangeRefusedException(
-                    RefusalReason.MEMBER_NOT_READY, "member " + member.id() + " does not say that it was admitted");
+                    RefusalReason.MEMBER_NOT_READY, "member " + member.id() + " did not confirm its admission");
         }
     }
 
@@ -263,7 +263,7 @@ final class LeaderChanges {
         Description found = describe(replace.applicant().peerAddress());
         boolean isEmpty = !found.isAdmitted();
         if (before.hasVoter(id) && !isEmpty) {
-            throw new ChangeRefusedException(RefusalReason.MEMBER_EXISTS, "member " + id + " has its data, and a vote");
+            throw new ChangeRefusedException(RefusalReason.MEMBER_EXISTS, "member " + id + " is a voter with data");
         }
         if (before.contains(id) && isEmpty) {
             Optional<Membership> unused = remove(id, order);
@@ -309,7 +309,7 @@ final class LeaderChanges {
         Optional<MemberId> heir = requested.isPresent() ? requested : steps.bestHeir();
         if (heir.isEmpty()) {
             throw new ChangeRefusedException(
-                    RefusalReason.MEMBER_NOT_READY, "there is no other voter that answers and could lead");
+                    RefusalReason.MEMBER_NOT_READY, "no other voter is reachable and able to lead");
         }
         steps.transfer(heir.get());
     }

@@ -59,7 +59,7 @@ final class LeaderSteps {
     Membership settled() throws ChangeRefusedException {
         if (!waitedAsLeader(COMMIT_MS, () -> members.membership().isSettled())) {
             throw new ChangeRefusedException(
-                    RefusalReason.CHANGE_IN_PROGRESS, "an earlier change of members is not committed yet");
+                    RefusalReason.CHANGE_IN_PROGRESS, "an earlier membership change is not committed yet");
         }
         return members.membership();
     }
@@ -76,7 +76,7 @@ final class LeaderSteps {
             return members.membership();
         } catch (TimeoutException e) {
             if (members.membership().index() != from.index()) {
-                throw unknown("the change is not committed within " + timeoutMs + " ms, and may still be");
+                throw unknown("the change was not committed within " + timeoutMs + " ms, but may still be committed");
             }
             abandon();
             throw new ChangeRefusedException(
@@ -100,10 +100,10 @@ final class LeaderSteps {
     private static ChangeRefusedException refusal(@Nullable Throwable cause) {
         if (cause instanceof MembershipException failure) {
             return switch (failure.reason()) {
-                case NOT_LEADER -> unknown("the leader has changed: check the members, and try again if need be");
+                case NOT_LEADER -> unknown("the leader has changed: check the member list, and try again if necessary");
                 case BUSY ->
                     new ChangeRefusedException(
-                            RefusalReason.CHANGE_IN_PROGRESS, "another change of members is under way");
+                            RefusalReason.CHANGE_IN_PROGRESS, "another membership change is in progress");
                 case FAILED -> unknown("the change failed: " + failure.getMessage());
             };
         }
@@ -121,7 +121,7 @@ final class LeaderSteps {
                     .map(progress -> answers(progress)
                             ? "is " + progress.lag() + " log entries behind"
                             : "has not answered for " + progress.silenceMs() + " ms")
-                    .orElse("does not receive the log yet");
+                    .orElse("is not receiving the log yet");
             throw new ChangeRefusedException(
                     RefusalReason.MEMBER_NOT_READY, "member " + member.id() + " has not caught up: it " + state);
         }
@@ -146,7 +146,7 @@ final class LeaderSteps {
     void requireQuorum(Membership wanted, boolean isForced) throws ChangeRefusedException {
         if (wanted.voters().isEmpty()) {
             throw new ChangeRefusedException(
-                    RefusalReason.QUORUM_AT_RISK, "it is the last voter: without it there is no ensemble");
+                    RefusalReason.QUORUM_AT_RISK, "it is the last voter, which cannot be removed");
         }
         if (isForced || waitedAsLeader(ANSWER_MS, () -> risk(wanted, living()).isEmpty())) {
             return;
@@ -154,8 +154,7 @@ final class LeaderSteps {
         Optional<String> risk = risk(wanted, living());
         if (risk.isPresent()) {
             throw new ChangeRefusedException(
-                    RefusalReason.QUORUM_AT_RISK,
-                    "refused, unless forced: " + risk.get() + ", and nothing could be written any more");
+                    RefusalReason.QUORUM_AT_RISK, "rejected unless forced: " + risk.get() + ", so writes would stop");
         }
     }
 
@@ -200,12 +199,12 @@ final class LeaderSteps {
         } catch (ExecutionException | TimeoutException e) {
             throw new ChangeRefusedException(
                     RefusalReason.MEMBER_NOT_READY,
-                    "member " + heir + " did not take leadership over: " + e.getMessage());
+                    "member " + heir + " did not take over leadership: " + e.getMessage());
         }
         if (!waited(
                 TRANSFER_MS,
                 () -> log.leadership().leader().filter(heir::equals).isPresent())) {
-            throw new ChangeRefusedException(RefusalReason.MEMBER_NOT_READY, "member " + heir + " does not lead");
+            throw new ChangeRefusedException(RefusalReason.MEMBER_NOT_READY, "member " + heir + " is not the leader");
         }
     }
 
@@ -217,7 +216,7 @@ final class LeaderSteps {
         long term = log.leadership().term();
         boolean isMet = waited(timeoutMs, () -> !leadsIn(term) || condition.getAsBoolean());
         if (!leadsIn(term)) {
-            throw new ChangeRefusedException(RefusalReason.NO_LEADER, "this member does not lead any more");
+            throw new ChangeRefusedException(RefusalReason.NO_LEADER, "this member is no longer the leader");
         }
         return isMet;
     }
@@ -251,7 +250,7 @@ final class LeaderSteps {
                 .count();
         return 2 * alive > voters
                 ? Optional.empty()
-                : Optional.of("of the " + voters + " voters there would be, " + alive
-                        + (alive == 1 ? " answers" : " answer") + ", which is no majority");
+                : Optional.of("of the " + voters + " voters after the change, " + alive
+                        + (alive == 1 ? " answers" : " answer") + ", which is not a majority");
     }
 }

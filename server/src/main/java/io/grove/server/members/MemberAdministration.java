@@ -168,7 +168,7 @@ public final class MemberAdministration {
 
     private static ChangeRefusedException noLeader() {
         return new ChangeRefusedException(
-                RefusalReason.NO_LEADER, "no leader is known, and members are changed by the leader only");
+                RefusalReason.NO_LEADER, "no leader is known, and only the leader can change the membership");
     }
 
     /**
@@ -183,7 +183,7 @@ public final class MemberAdministration {
         }
         if (!isBusy.compareAndSet(false, true)) {
             return CompletableFuture.failedFuture(new ChangeRefusedException(
-                    RefusalReason.CHANGE_IN_PROGRESS, "another change of members is under way"));
+                    RefusalReason.CHANGE_IN_PROGRESS, "another membership change is in progress"));
         }
         CompletableFuture<Membership> outcome = newOutcome();
         worker.execute(() -> make(order, outcome));
@@ -203,7 +203,7 @@ public final class MemberAdministration {
         } catch (RuntimeException | Error defect) {
             LOG.error("event=defect order={}", order, defect);
             isBusy.set(false);
-            outcome.completeExceptionally(new ChangeRefusedException(RefusalReason.INTERNAL, "a defect of the member"));
+            outcome.completeExceptionally(new ChangeRefusedException(RefusalReason.INTERNAL, "internal member error"));
             return;
         }
         isBusy.set(false);

@@ -199,7 +199,7 @@ public final class ReplicasMonitor {
         try {
             boolean hasVotes = listeners.isEmpty();
             String set = (hasVotes ? Replicas.setOf(self) : Optional.of(listeners))
-                    .orElseThrow(() -> new IOException(self.id() + " is not the name of a pod of a StatefulSet"));
+                    .orElseThrow(() -> new IOException(self.id() + " is not the name of a StatefulSet pod"));
             int count = scale.of(set);
             if (isNews(String.valueOf(count))) {
                 LOG.info("event=replicas_read statefulset={} replicas={}", set, count);

@@ -15,85 +15,81 @@ public enum ServerMeter {
             Kind.TIMER,
             "seconds",
             "`operation`, `result`",
-            "Client requests from arrival to answer, by operation and by `ok` or the error reason."),
+            "Client request latency, by operation and result (`ok` or the error reason)."),
     /** Refusals for overload. */
     OVERLOADED(
             "grove.overloaded",
             Kind.COUNTER,
             "",
             "`limit`",
-            "Requests refused and streams ended with OVERLOADED, by the limit that was reached."),
+            "Requests and streams that failed with OVERLOADED, by limit."),
     /** Requests that wait. */
-    REQUESTS_IN_FLIGHT("grove.requests.in.flight", "", "Requests that wait for the log or for a zxid."),
+    REQUESTS_IN_FLIGHT("grove.requests.in.flight", "", "Requests waiting for the log or for a zxid."),
     /** Their size. */
-    BYTES_IN_FLIGHT("grove.requests.in.flight.bytes", "bytes", "Total size of these requests."),
+    BYTES_IN_FLIGHT("grove.requests.in.flight.bytes", "bytes", "Total size of requests in flight."),
     /** Writes without an answer. */
-    WRITES_PENDING("grove.writes.pending", "", "Writes that this member received and has not applied yet."),
+    WRITES_PENDING("grove.writes.pending", "", "Writes received by this member and not yet applied."),
     /** What costly reads may look at. */
-    READ_COST_WAITING("grove.reads.waiting.znodes", "", "Znodes that the waiting costly reads may look at."),
+    READ_COST_WAITING("grove.reads.waiting.znodes", "", "Znodes that queued expensive reads may visit."),
     /** Commands before the batcher. */
-    BATCHER_QUEUE("grove.batcher.queue", "", "Commands that wait for the leader's next batch."),
+    BATCHER_QUEUE("grove.batcher.queue", "", "Commands waiting for the leader's next batch."),
     /** Batches in the log. */
     BATCHES_IN_FLIGHT("grove.batches.in.flight", "", "Log entries proposed by this member and not applied yet."),
     /** What waits for clients. */
-    OUTBOX_BYTES("grove.outbox.bytes", "bytes", "Estimated size of data that waits to be sent to clients."),
+    OUTBOX_BYTES("grove.outbox.bytes", "bytes", "Estimated size of data queued for clients."),
     /** Streams of sessions. */
-    SESSION_STREAMS("grove.session.streams", "", "Session streams at this member."),
+    SESSION_STREAMS("grove.session.streams", "", "Session streams on this member."),
     /** Streams of watches. */
-    WATCH_STREAMS("grove.watch.streams", "", "Watch streams (without a session) at this member."),
+    WATCH_STREAMS("grove.watch.streams", "", "Watch streams (without a session) on this member."),
     /** Watches. */
-    WATCHES("grove.watches", "", "Watches at this member."),
+    WATCHES("grove.watches", "", "Watches on this member."),
     /** What they take. */
-    WATCHES_BYTES("grove.watches.bytes", "bytes", "Estimated memory for these watches."),
+    WATCHES_BYTES("grove.watches.bytes", "bytes", "Estimated memory used by watches."),
     /** Changes for resuming. */
-    HISTORY_CHANGES("grove.watch.history.changes", "", "Changes kept so that watches can resume."),
+    HISTORY_CHANGES("grove.watch.history.changes", "", "Changes retained so that watches can resume."),
     /** What they take. */
-    HISTORY_BYTES("grove.watch.history.bytes", "bytes", "Estimated memory for these changes."),
+    HISTORY_BYTES("grove.watch.history.bytes", "bytes", "Estimated memory used by retained changes."),
     /** Past states. */
-    HISTORY_STATES("grove.history.states", "", "States kept for reads of the past, including the current one."),
+    HISTORY_STATES("grove.history.states", "", "States retained for historical reads, including the current state."),
     /** What is kept for them. */
-    HISTORY_STATES_BYTES("grove.history.states.bytes", "bytes", "Estimated memory for these states."),
+    HISTORY_STATES_BYTES("grove.history.states.bytes", "bytes", "Estimated memory used by retained states."),
     /** Pinned states. */
-    PINNED_STATES("grove.history.states.pinned", "", "States kept because clients read pages from them."),
+    PINNED_STATES("grove.history.states.pinned", "", "States pinned by paginated reads."),
     /** Sessions in the state. */
-    SESSIONS("grove.sessions", "", "Client sessions of the ensemble, in this member's state."),
+    SESSIONS("grove.sessions", "", "Client sessions in the ensemble, as seen by this member."),
     /** How many sessions there may be. */
     SESSIONS_LIMIT("grove.sessions.limit", "", "The setting `sessions.max`."),
     /** Znodes in the state. */
     ZNODES("grove.znodes", "", "Znodes in this member's state."),
     /** The footprint of the state. */
-    STATE_BYTES("grove.state.bytes", "bytes", "Memory for znodes and sessions, computed from the state."),
+    STATE_BYTES("grove.state.bytes", "bytes", "State size: computed memory use of znodes and sessions."),
     /** How far it may grow. */
     STATE_LIMIT("grove.state.limit", "bytes", "The smallest `state.bytes.max` of any member."),
     /** Soft quotas. */
     SOFT_QUOTAS_EXCEEDED(
-            "grove.quota.soft.exceeded",
-            "",
-            "Soft quotas that are exceeded; the log has `event=soft_quota_exceeded` for each."),
+            "grove.quota.soft.exceeded", "", "Exceeded soft quotas. Each is logged as `event=soft_quota_exceeded`."),
     /** Jumps of the machine's clock. */
     CLOCK_JUMPS(
             "grove.clock.jumps",
             Kind.COUNTER,
             "",
             "",
-            "Jumps of this machine's clock by a second or more, also after it was suspended; the log has"
-                    + " `event=clock_jumped`."),
+            "System clock jumps of a second or more, including suspends. Logged as `event=clock_jumped`."),
     /** The log's clock. */
     LOG_CLOCK_AHEAD(
             "grove.log.clock.ahead",
             "seconds",
-            "Difference between the log's clock and this machine's; 0 while they agree, negative when the log's is"
-                    + " behind."),
+            "The replicated log's clock minus the system clock; 0 while they agree."),
     /** Zxid of the state. */
     ZXID("grove.zxid", "", "Last zxid that this member has applied."),
     /** Agreement. */
     DIGEST_AGREED_ZXID(
-            "grove.digest.agreed.zxid", "", "Highest zxid at which this member had the same state as another one."),
+            "grove.digest.agreed.zxid", "", "Highest zxid at which this member's state matched another member's."),
     /** Divergence. */
     MEMBERS_DIFFERING(
             "grove.digest.members.differing",
             "",
-            "Members whose state differed from this one's at the last comparison. Alarm above 0; the log has"
+            "Members whose state differed from this member's at the last comparison. Alert above 0. Logged as"
                     + " `event=divergence`."),
     /** Feature level. */
     FEATURE_LEVEL("grove.feature.level", "", "The feature level, which rises when an upgrade is finished."),
@@ -103,7 +99,7 @@ public enum ServerMeter {
     IN_CONTACT(
             "grove.member.in.contact",
             "",
-            "1 while a leader with a majority confirms this member, and it is not behind; 0 otherwise."),
+            "1 while this member is caught up and confirmed by a leader with a majority, otherwise 0."),
     /** Staleness. */
     LEADER_SILENCE(
             "grove.member.leader.silence",
@@ -115,84 +111,83 @@ public enum ServerMeter {
             Kind.COUNTER,
             "",
             "",
-            "Connections and calls between members that were refused, because the other side is not the member that it"
-                    + " should be. The log has `event=member_mismatch`."),
+            "Peer connections and calls rejected because the other side was not the expected member. Logged as"
+                    + " `event=member_mismatch`."),
     /** Apply lag. */
     APPLY_LAG("grove.member.apply.lag.entries", "", "Committed log entries that this member has not applied yet."),
     /** Certificates. */
     CERTIFICATE_REMAINING(
             "grove.certificate.remaining",
             "seconds",
-            "Time until the first of this member's certificates ends, negative afterwards; `+Inf` without TLS."
-                    + " In the last 30 days the log has `event=certificate_ends_soon`."),
+            "Time until this member's earliest certificate expiry; negative afterwards, `+Inf` without TLS. Logged as"
+                    + " `event=certificate_ends_soon` in the last 30 days."),
     /** The keys of issuers. */
     ISSUER_KEYS_AGE(
             "grove.issuer.keys.age",
             Kind.GAUGE,
             "seconds",
             "`issuer`",
-            "Time since this member fetched the keys of an issuer of tokens; `+Inf` while it has none, `NaN` without"
-                    + " issuers. The log has `event=issuer_unavailable`."),
+            "Time since a token issuer's keys were fetched; `+Inf` without keys, `NaN` without issuers. Failures are"
+                    + " logged as `event=issuer_unavailable`."),
     /** Scheduled backups. */
     BACKUP_AGE(
             "grove.backup.age",
             "seconds",
-            "Age of the newest backup by schedule; `NaN` without a schedule, `+Inf` until a job reports one."),
+            "Age of the newest scheduled backup; `NaN` without a schedule, `+Inf` until a job reports a backup."),
     /** Their time. */
-    BACKUP_INTERVAL("grove.backup.interval", "seconds", "The planned time between these backups, or `NaN`."),
+    BACKUP_INTERVAL("grove.backup.interval", "seconds", "The scheduled backup interval, or `NaN`."),
     /** Records of who did what. */
-    AUDIT_LOST(
-            "grove.audit.lost", Kind.COUNTER, "", "", "Records of [who did what](../operate/audit.md) that were lost."),
+    AUDIT_LOST("grove.audit.lost", Kind.COUNTER, "", "", "Lost [audit records](../operate/audit.md)."),
     /** Wrong passwords. */
     WRONG_PASSWORDS(
             "grove.wrong.passwords",
             Kind.COUNTER,
             "",
             "",
-            "[Wrong passwords](../operate/security.md#wrong-passwords) at all ports."),
+            "[Wrong passwords](../operate/security.md#wrong-passwords) on all ports."),
     /** What tenants use. */
     TENANT_USE(
             "grove.tenant.use",
             Kind.GAUGE,
             "",
             "`tenant`, `resource`",
-            "What a tenant uses: `bytes`, `znodes` and `sessions` of the ensemble; `watches`, and `requests` in the"
-                    + " last second, at this member."),
+            "A tenant's usage: `bytes`, `znodes` and `sessions` in the ensemble; `watches` and `requests` (per second)"
+                    + " on this member."),
     /** What they may use. */
-    TENANT_LIMIT("grove.tenant.limit", Kind.GAUGE, "", "`tenant`, `resource`", "Its limit on that, if it has one."),
+    TENANT_LIMIT("grove.tenant.limit", Kind.GAUGE, "", "`tenant`, `resource`", "A tenant's limit, if set."),
     /** Their requests. */
     TENANT_REQUESTS(
             "grove.tenant.requests",
             Kind.COUNTER,
             "",
             "`tenant`",
-            "Its requests at this member; large ones count as several."),
+            "A tenant's requests on this member. Large requests count as several."),
     /** Those that waited. */
-    TENANT_DELAYED("grove.tenant.delayed", Kind.COUNTER, "", "`tenant`", "Its requests that waited for their turn."),
+    TENANT_DELAYED("grove.tenant.delayed", Kind.COUNTER, "", "`tenant`", "A tenant's throttled requests."),
     /** Those that were refused. */
     TENANT_REFUSED(
             "grove.tenant.refused",
             Kind.COUNTER,
             "",
             "`tenant`",
-            "Its requests that were refused for its limits on requests, sessions and watches."),
+            "A tenant's requests rejected by its rate, session or watch limit."),
     /** Spans. */
-    SPANS("grove.spans", Kind.COUNTER, "", "", "Spans of [traces](../operate/tracing.md) that have ended here."),
+    SPANS("grove.spans", Kind.COUNTER, "", "", "[Trace](../operate/tracing.md) spans finished on this member."),
     /** Spans that were exported. */
-    SPANS_EXPORTED("grove.spans.exported", Kind.COUNTER, "", "", "Those that the collector has accepted."),
+    SPANS_EXPORTED("grove.spans.exported", Kind.COUNTER, "", "", "Spans accepted by the collector."),
     /** Readiness. */
-    READY("grove.member.ready", "", "1 when `/readyz` says so, 0 otherwise."),
+    READY("grove.member.ready", "", "1 while `/readyz` succeeds, otherwise 0."),
     /** Voters. */
-    VOTERS("grove.voters", "", "Members with a vote."),
+    VOTERS("grove.voters", "", "Voting members."),
     /** How many of them may fail. */
     VOTERS_SPARE(
-            "grove.voters.spare", "", "Voters that may still fail before writes stop, by the leader; `NaN` on others."),
+            "grove.voters.spare", "", "Voters that can still fail before writes stop; `NaN` except on the leader."),
     /** How the members differ from the pods of their StatefulSet. */
     REPLICAS_MISMATCHED(
             "grove.replicas.mismatched",
             "",
-            "Members beyond the `replicas` of their StatefulSet, pods of voters without a vote, and pods of listeners"
-                    + " that are no members; `NaN` without an answer from `kubernetes.api`."),
+            "Members beyond their StatefulSet's `replicas`, voter pods without a vote, and listener pods that are not"
+                    + " members; `NaN` without a response from `kubernetes.api`."),
     /** The program. */
     BUILD("grove.build.info", Kind.GAUGE, "", "`version`, `commit`, `java`", "Always 1.");
 

@@ -211,7 +211,7 @@ final class MemberMessages {
             refused.setReason(refusal.refusal().reason().name())
                     .setMessage(refusal.refusal().message());
         } else {
-            refused.setReason(RefusalReason.INTERNAL.name()).setMessage("a defect of the leader");
+            refused.setReason(RefusalReason.INTERNAL.name()).setMessage("internal leader error");
         }
         return ChangeMembersResponse.newBuilder().setRefused(refused).build();
     }

@@ -69,7 +69,7 @@ public final class PeerCalls implements MemberCalls, AutoCloseable {
             return MemberMessages.description(cluster, answer);
         } catch (IllegalArgumentException e) {
             throw new ChangeRefusedException(
-                    RefusalReason.MEMBER_NOT_READY, "the answer is not that of a member: " + e.getMessage());
+                    RefusalReason.MEMBER_NOT_READY, "the response did not come from a member: " + e.getMessage());
         }
     }
 
@@ -211,7 +211,7 @@ public final class PeerCalls implements MemberCalls, AutoCloseable {
         Status status = Status.fromThrowable(failure);
         return status.getCode() == Status.Code.FAILED_PRECONDITION
                 ? new ChangeRefusedException(
-                        RefusalReason.BAD_ARGUMENTS, "refused at " + peerAddress + ": " + status.getDescription())
+                        RefusalReason.BAD_ARGUMENTS, "rejected at " + peerAddress + ": " + status.getDescription())
                 : new ChangeRefusedException(
                         RefusalReason.MEMBER_NOT_READY,
                         "no member answers at peer address " + peerAddress + " (" + status.getCode() + "): "
@@ -225,6 +225,6 @@ public final class PeerCalls implements MemberCalls, AutoCloseable {
         }
         return status.getCode() == Status.Code.PERMISSION_DENIED
                 ? String.valueOf(status.getDescription())
-                : "does it run, and was it started with join?";
+                : "is it running, and was it started with join=true?";
     }
 }

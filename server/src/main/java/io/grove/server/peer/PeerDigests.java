@@ -86,8 +86,8 @@ public final class PeerDigests implements DigestExchange.Peers, AutoCloseable {
         if (!response.getGroup().equals(group)) {
             if (strangers.add(member)) {
                 LOG.error(
-                        "event=peer_of_another_group member={}: it was given other founders, or another backup to"
-                                + " restore, and does not belong to this ensemble",
+                        "event=peer_of_another_group member={}: it was configured with other initial members or"
+                                + " another backup to restore, and does not belong to this ensemble",
                         member);
             }
             return new DigestExchange.Answer(Map.of(), response.getKnownFeatureLevel());

@@ -141,14 +141,13 @@ final class PeerEntrance implements InternalProtocolNegotiator.ProtocolNegotiato
 
         private void refuse(ChannelHandlerContext context, byte first) {
             if (first == PREFACE) {
-                tls.refused(
-                        context.channel().remoteAddress(), "it speaks plain text, and peer.tls.mode is required here");
+                tls.refused(context.channel().remoteAddress(), "it uses plaintext, but peer.tls.mode is required here");
                 PlainTextRefusal.send(context);
                 return;
             }
             tls.refused(
                     context.channel().remoteAddress(),
-                    first == HANDSHAKE ? "it speaks TLS, and peer.tls.mode is off here" : "it is no member");
+                    first == HANDSHAKE ? "it uses TLS, but peer.tls.mode is off here" : "it is not a member");
             Future<?> unused = context.close();
         }
     }

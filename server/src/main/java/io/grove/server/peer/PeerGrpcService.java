@@ -112,7 +112,7 @@ public final class PeerGrpcService extends PeerServiceGrpc.PeerServiceImplBase i
         CompletableFuture<?> unused = MemberMessages.order(request)
                 .map(members::execute)
                 .orElseGet(() -> CompletableFuture.failedFuture(new ChangeRefusedException(
-                        RefusalReason.UNIMPLEMENTED, "the change is not one that the leader knows")))
+                        RefusalReason.UNIMPLEMENTED, "the leader does not support this change")))
                 .whenComplete((membership, failure) -> {
                     observer.onNext(MemberMessages.outcome(membership, failure));
                     observer.onCompleted();

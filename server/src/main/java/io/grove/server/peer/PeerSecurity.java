@@ -87,7 +87,7 @@ record PeerSecurity(PeerTls tls) implements InternalProtocolNegotiator.ProtocolN
                     .newHandler(grpc);
         }
         if (tls.mode() == PeerTls.Mode.ACCEPT) {
-            tls.failed(grpc.getAuthority(), "no TLS at its peer port");
+            tls.failed(grpc.getAuthority(), "its peer port does not use TLS");
         }
         return InternalProtocolNegotiators.plaintext().newHandler(grpc);
     }

@@ -98,8 +98,8 @@ final class AdmissionController {
         private Reply.Refusal refusal(Overload limit, long own, long free, long max) {
             return Reply.Refusal.overloaded(
                     limit,
-                    "this member has room for " + free + " of " + max + " " + limit.label()
-                            + " in flight, and a client may hold no more than is free: " + own + " are of this client"
+                    "this member has " + free + " of " + max + " " + limit.label()
+                            + " in flight free, and no client may hold more than remains free: this client holds " + own
                             + Usage.neighboursOf(owner),
                     RETRY_AFTER_MS);
         }

@@ -61,10 +61,10 @@ final class ClientSessions {
     private static Reply.@Nullable Refusal checkLabels(Map<String, String> labels) {
         if (labels.size() > OpenSessionParams.LABELS_MAX) {
             return Reply.Refusal.badArguments(
-                    "there are " + labels.size() + " labels, allowed are " + OpenSessionParams.LABELS_MAX);
+                    "there are " + labels.size() + " labels; the limit is " + OpenSessionParams.LABELS_MAX);
         }
         for (Map.Entry<String, String> label : labels.entrySet()) {
-            Reply.Refusal refusal = checkText("the key of a label", label.getKey());
+            Reply.Refusal refusal = checkText("a label key", label.getKey());
             refusal = refusal == null ? checkText("a label", label.getValue()) : refusal;
             if (refusal != null) {
                 return refusal;
@@ -77,7 +77,7 @@ final class ClientSessions {
     private static Reply.@Nullable Refusal checkText(String what, String text) {
         if (text.length() > OpenSessionParams.TEXT_CHARS_MAX) {
             return Reply.Refusal.badArguments(
-                    what + " has " + text.length() + " characters, allowed are " + OpenSessionParams.TEXT_CHARS_MAX);
+                    what + " has " + text.length() + " characters; the limit is " + OpenSessionParams.TEXT_CHARS_MAX);
         }
         return text.chars().anyMatch(Character::isISOControl)
                 ? Reply.Refusal.badArguments(what + " has a control character")

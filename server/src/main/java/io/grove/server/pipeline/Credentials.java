@@ -39,8 +39,8 @@ public final class Credentials {
     /** The refusal of a caller who has not authenticated, where that is required. */
     public static final Refusal REQUIRED = Refusal.of(
             RefusalReason.AUTH_FAILED,
-            "this member requires authentication: by a user's secret, a token, a certificate, SASL, or a password"
-                    + " that a role names");
+            "this member requires authentication: use a user's secret, a token, a certificate, SASL, or a digest"
+                    + " identity that is bound to a role");
 
     /** The end of a stream whose token has expired. */
     public static final Refusal EXPIRED =
@@ -222,8 +222,9 @@ public final class Credentials {
         }
         try {
             return isStranger(caller, root.access().with(edits, root.zxid()))
-                    ? Refusal.badArguments("no role would name the caller's digest, which authentication.required"
-                            + " demands, so the caller could not undo this change: let another administrator make it")
+                    ? Refusal.badArguments("the caller's digest identity would no longer be bound to a role, as"
+                            + " authentication.required demands, so the caller could not undo this change:"
+                            + " have another administrator make it")
                     : null;
         } catch (EditRefusedException refused) {
             // The state machine refuses it, too, and names the edit.

@@ -64,7 +64,7 @@ final class Handshake {
 
     private static Reply.Refusal unknown() {
         return Reply.Refusal.of(
-                RefusalReason.OUTCOME_UNKNOWN, "the ensemble did not answer in time; nothing is lost by trying again");
+                RefusalReason.OUTCOME_UNKNOWN, "the ensemble did not answer in time; it is safe to try again");
     }
 
     /**

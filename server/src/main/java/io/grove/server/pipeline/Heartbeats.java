@@ -83,14 +83,14 @@ final class Heartbeats {
             return null;
         }
         if (!forwarder.hasTarget()) {
-            return Reply.Refusal.of(RefusalReason.NO_LEADER, "this member knows no leader: try another one");
+            return Reply.Refusal.of(RefusalReason.NO_LEADER, "this member has no leader: try another member");
         }
         boolean isOverdue = reporter.isOverdue();
         // The first confirmation of a new leader is under way.
         boolean isNewLeader = forwarder.leadership().isReadyHere() && !isOverdue;
         if (!contact.check() && !isNewLeader) {
             return Reply.Refusal.of(
-                    RefusalReason.NO_LEADER, "this member has not caught up with the leader: try another one");
+                    RefusalReason.NO_LEADER, "this member has not caught up with the leader: try another member");
         }
         return hasSession && isOverdue ? Renewal.UNCONFIRMED : null;
     }
@@ -105,7 +105,7 @@ final class Heartbeats {
     CompletableFuture<Answer> keepAlive(SessionId sessionId) {
         if (!admitKeepAlive(sessionId)) {
             Reply refusal = Reply.Refusal.overloaded(
-                    Overload.REQUESTS, "too many heartbeats wait for their confirmation", RETRY_AFTER_MS);
+                    Overload.REQUESTS, "too many heartbeats are waiting for confirmation", RETRY_AFTER_MS);
             return CompletableFuture.completedFuture(Answer.at(state.current().zxid(), refusal));
         }
         Session session = state.current().sessions().find(sessionId);

@@ -61,7 +61,7 @@ final class HeldRequests {
         Reply.Refusal refusal = held.size() >= config.get(Settings.WRITES_IN_FLIGHT_MAX)
                         || heldBytes + bytes > config.get(Settings.REQUEST_BYTES_MAX)
                 ? Reply.Refusal.overloaded(
-                        Overload.REQUESTS, "too many requests wait for the session or a password", RETRY_AFTER_MS)
+                        Overload.REQUESTS, "too many requests await the session or a login", RETRY_AFTER_MS)
                 : bytes == 0 ? null : share.admit(bytes);
         if (refusal == null) {
             held.addLast(new Held(step, bytes));
@@ -121,7 +121,7 @@ final class HeldRequests {
         }
         Request.Authenticate shown = (Request.Authenticate) request;
         if (shown.scheme().equals(Identity.JWT) && !from.kind().renewsTokens()) {
-            return CompletableFuture.completedFuture(Proof.failed("ZooKeeper's port takes no tokens"));
+            return CompletableFuture.completedFuture(Proof.failed("the ZooKeeper port does not accept tokens"));
         }
         PasswordGuard.Origin origin = new PasswordGuard.Origin(from.caller(), from.sessionId(), null);
         return credentials.examine(origin, shown.scheme(), shown.credential());

@@ -29,7 +29,7 @@ final class ReadRules {
             return Reply.Refusal.badArguments("min_zxid or at_zxid " + options.minZxid() + " is negative");
         }
         if (read.watchId() != 0 && options.atZxid().isPresent() && !isLaterPage(read.query())) {
-            return Reply.Refusal.badArguments("a read at a past zxid can't leave a watch");
+            return Reply.Refusal.badArguments("a read at a past zxid can't set a watch");
         }
         if (read.query() instanceof Query.Batch batch) {
             return checkBatch(batch, rules);

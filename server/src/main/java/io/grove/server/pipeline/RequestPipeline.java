@@ -343,7 +343,7 @@ public final class RequestPipeline {
     /** Ends all streams, because the member stops; the clients connect to others. Guarded by the state lock. */
     void endAll() {
         Reply.Refusal stopping =
-                Reply.Refusal.of(RefusalReason.NO_LEADER, "this member is stopping: attach at another one");
+                Reply.Refusal.of(RefusalReason.NO_LEADER, "this member is stopping: reconnect to another member");
         sessions.registry().endAll(stopping);
         watchStreams.all().forEach(stream -> stream.end(stopping));
     }

@@ -133,7 +133,7 @@ final class RequestRules {
     }
 
     private static Reply.Refusal notOfClients(Command command) {
-        return Reply.Refusal.badArguments(command.kind().recordName() + " is not a request of clients");
+        return Reply.Refusal.badArguments(command.kind().recordName() + " is not a client request");
     }
 
     private Reply.@Nullable Refusal checkMulti(Command.Multi multi) {
@@ -156,7 +156,7 @@ final class RequestRules {
         String what = command instanceof Command.Multi ? "the commit" : "the request";
         long othersMax = others.requestBytesMax();
         if (bytes > othersMax && bytes <= requestBytesMax) {
-            return Reply.Refusal.tooLarge("by request.bytes.max of another member, " + what, bytes, othersMax);
+            return Reply.Refusal.tooLarge("under another member's request.bytes.max, " + what, bytes, othersMax);
         }
         return checkBytes(what, bytes, requestBytesMax, RequestSizes.FIRST_REQUEST_BYTES_MAX);
     }
@@ -178,28 +178,25 @@ final class RequestRules {
     /** Checks whether the list can be stored; the state machine decides whether the caller may set it. */
     private Reply.@Nullable Refusal checkAcl(Acl acl) {
         if (acl.entries().size() > AclSchemes.ENTRIES_MAX) {
-            return invalidAcl("the access control list has " + acl.entries().size() + " entries, allowed are "
-                    + AclSchemes.ENTRIES_MAX);
+            return invalidAcl(
+                    "the ACL has " + acl.entries().size() + " entries; the limit is " + AclSchemes.ENTRIES_MAX);
         }
         if (acl.entries().size() > AclSchemes.FIRST_ENTRIES_MAX && others.featureLevel() < FeatureLevel.ACCESS) {
             return invalidAcl(FeatureLevel.notReached(
-                    "an access control list of more than " + AclSchemes.FIRST_ENTRIES_MAX + " entries",
-                    FeatureLevel.ACCESS));
+                    "an ACL of more than " + AclSchemes.FIRST_ENTRIES_MAX + " entries", FeatureLevel.ACCESS));
         }
         for (AclEntry entry : acl.entries()) {
             String scheme = entry.identity().scheme();
             boolean isLong = scheme.length() > Authenticator.ID_CHARS_MAX
                     || entry.identity().id().length() > Authenticator.ID_CHARS_MAX;
             if (isLong && kind.hasCountLimits()) {
-                return invalidAcl("an identity of the access control list has more than " + Authenticator.ID_CHARS_MAX
-                        + " characters");
+                return invalidAcl("an identity in the ACL has more than " + Authenticator.ID_CHARS_MAX + " characters");
             }
             if (entry.identity().toString().contains(Secret.PREFIX)) {
-                return invalidAcl("the access control list contains a user's secret: name the user as user:NAME");
+                return invalidAcl("the ACL contains a user's secret: name the user as user:NAME");
             }
             if (scheme.startsWith(Identity.EXTENSION_PREFIX) && !extensions.contains(scheme)) {
-                return invalidAcl("the scheme " + scheme + " of the access control list is not one that this member"
-                        + " was extended with");
+                return invalidAcl("the ACL uses the scheme " + scheme + ", for which this member has no plug-in");
             }
         }
         return null;

@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class Revocations implements AppliedObserver {
     static final Reply.Refusal REMOVED = Reply.Refusal.of(
-            RefusalReason.AUTH_FAILED, "the user, or the secret that this client has shown, was removed");
+            RefusalReason.AUTH_FAILED, "the user, or the secret that this client presented, was removed");
 
     /** Clients of all versions attach again for this reason. */
     private static final Reply.Refusal REDUCED =
-            Reply.Refusal.of(RefusalReason.NO_LEADER, "the rights of this client were reduced: attach again");
+            Reply.Refusal.of(RefusalReason.NO_LEADER, "this client's permissions were reduced: attach again");
 
     private final LocalState state;
     private final SessionRegistry registry;

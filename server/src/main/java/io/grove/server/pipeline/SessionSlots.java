@@ -42,7 +42,7 @@ final class SessionSlots implements AppliedObserver {
         release(opening);
         int count = sessions.clientCount() + openings.size();
         if (!usage.allowsNearlyAll(owner, 1, (long) sessionsMax - count)) {
-            String rest = count < sessionsMax ? ", and the rest is kept for clients that have fewer than this one" : "";
+            String rest = count < sessionsMax ? ", and the rest are reserved for clients with fewer sessions" : "";
             return Reply.Refusal.overloaded(
                     Overload.SESSIONS,
                     "the ensemble has " + count + " of " + sessionsMax + " sessions (sessions.max)" + rest,

@@ -146,7 +146,7 @@ public final class SessionStream {
             end(
                     applied.result() instanceof Result.Failure failure
                             ? Reply.Refusal.of(failure)
-                            : Reply.Refusal.of(RefusalReason.INTERNAL, "the session was answered otherwise"));
+                            : Reply.Refusal.of(RefusalReason.INTERNAL, "the session request got an unexpected result"));
             return;
         }
         MachineState root = applied.next();
@@ -155,7 +155,7 @@ public final class SessionStream {
             // Possible only if this write had to be sent again, and was first applied long ago.
             end(Reply.Refusal.of(
                     session == null ? RefusalReason.SESSION_EXPIRED : RefusalReason.SESSION_MOVED,
-                    "the session was closed, or attached elsewhere, meanwhile"));
+                    "the session has since been closed or attached elsewhere"));
             return;
         }
         if (root.accessOf(client.caller()).isRevoked()) {
@@ -167,7 +167,7 @@ public final class SessionStream {
         if (lastZxidSeen > root.zxid()) {
             end(Reply.Refusal.of(
                     RefusalReason.STALE_READ_REFUSED,
-                    "the client has seen zxid " + lastZxidSeen + ", the ensemble is at " + root.zxid()));
+                    "the client has seen zxid " + lastZxidSeen + ", but the ensemble is at " + root.zxid()));
             return;
         }
         SessionOutbox outbox = client.outbox();

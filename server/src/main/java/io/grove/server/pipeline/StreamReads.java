@@ -33,7 +33,7 @@ final class StreamReads {
     private static final int SMALL_DATA_BYTES = 16 << 10;
 
     private static final String OVERTAKEN =
-            "this member was brought up to date by a snapshot, which may show writes that came after the read";
+            "this member caught up from a snapshot, which may include writes that came after the read";
 
     private final LocalState state;
     private final ReadPath reads;

@@ -112,7 +112,7 @@ final class StreamRequests {
         }
         if (request instanceof Request.Read read) {
             if (!connection.kind().repeatsRequests() && reads.lacksRoomForData(read)) {
-                return Reply.Refusal.overloaded(Overload.OUTBOX, "too much data waits for all clients", RETRY_AFTER_MS);
+                return Reply.Refusal.overloaded(Overload.OUTBOX, "too much data is queued for clients", RETRY_AFTER_MS);
             }
             if (tenant.servedAtOnce(bill, () -> reads.answeredLockFree(xid, read))) {
                 return null;

@@ -331,7 +331,7 @@ final class StreamWatches {
         return connection.kind().hasCountLimits() && state.watches().count(connection) >= watchesMax
                 ? Reply.Refusal.overloaded(
                         Overload.WATCHES,
-                        "the stream has " + watchesMax + " watches, as many as it may",
+                        "the stream has " + watchesMax + " watches, which is the limit",
                         RETRY_AFTER_MS)
                 : isResumed ? watchLimits.checkMemory(connection, watch) : watchLimits.check(connection, watch);
     }

@@ -161,12 +161,12 @@ final class StreamWrites {
      * reason is not OVERLOADED, after which earlier libraries send a write again, and would do so without end.
      */
     private static Reply.Refusal refusedBefore(Bill bill) {
-        String text = "the write was refused when it was sent the first time";
+        String text = "the write was rejected when it was first sent";
         return bill.charges().isEmpty()
                 ? Reply.Refusal.badArguments(text)
                 : new Reply.Refusal(
                         RefusalReason.QUOTA_EXCEEDED,
-                        text + ", by a limit of the tenant " + bill.tenant(),
+                        text + ", because of a limit of the tenant " + bill.tenant(),
                         Map.of("tenant", bill.tenant()),
                         -1);
     }
@@ -202,11 +202,11 @@ final class StreamWrites {
 
     private Reply.Refusal outOfOrder(long writeNumber) {
         if (writeNumber <= 0) {
-            return Reply.Refusal.badArguments("a write on a stream needs a write_number from 1 on, not " + writeNumber);
+            return Reply.Refusal.badArguments("a stream write needs a write_number of at least 1, not " + writeNumber);
         }
         String expected = nextWriteNumber == 0 ? "at most " + (lastWriteNumber + 1) : Long.toString(nextWriteNumber);
         return Reply.Refusal.of(
-                RefusalReason.WRITE_OUT_OF_ORDER, "write_number " + writeNumber + " came, expected was " + expected);
+                RefusalReason.WRITE_OUT_OF_ORDER, "expected write_number " + expected + ", not " + writeNumber);
     }
 
     /** The stream is gone: what waits is forgotten. */

@@ -178,7 +178,8 @@ final class UnaryCalls {
         if (!heartbeats.contact().isInContact()) {
             heartbeats.received(credential);
             return answered(Reply.Refusal.of(
-                    RefusalReason.NO_LEADER, "this member has lost contact to the ensemble: keep alive elsewhere"));
+                    RefusalReason.NO_LEADER,
+                    "this member has lost contact with the ensemble: send keep-alives to another member"));
         }
         return verified(credential, future -> true, timeoutMs, () -> heartbeats.keepAlive(credential.sessionId()));
     }
@@ -195,7 +196,7 @@ final class UnaryCalls {
     CompletableFuture<Answer> killSession(SessionId sessionId, Client client, long timeoutMs) {
         // Members of earlier versions cannot read such an id in the log.
         if (sessionId.value() < 0 && !state.current().move().isFinished()) {
-            return answered(Reply.Refusal.badArguments("session_id is negative; only a move brings such sessions"));
+            return answered(Reply.Refusal.badArguments("session_id is negative; only moved sessions have such ids"));
         }
         Command kill = new Command.CloseSession(sessionId, Command.CloseReason.KILLED, 0);
         return propose(writes.internal(), client, kill, timeoutMs, UnaryCalls::closed);
@@ -266,7 +267,7 @@ final class UnaryCalls {
         return SecretHash.matches(session.secretHash(), credential.secret())
                 ? null
                 : Reply.Refusal.of(
-                        RefusalReason.WRONG_SECRET, "the secret is not that of session " + credential.sessionId());
+                        RefusalReason.WRONG_SECRET, "the secret does not belong to session " + credential.sessionId());
     }
 
     /** Proposes a command of a client in one of the member's sessions. */
@@ -358,7 +359,7 @@ final class UnaryCalls {
     }
 
     private static Reply.Refusal noLeader() {
-        return Reply.Refusal.of(RefusalReason.NO_LEADER, "no leader took the write in time; nothing was done");
+        return Reply.Refusal.of(RefusalReason.NO_LEADER, "no leader accepted the write in time; nothing was done");
     }
 
     private static Reply.Refusal outcomeUnknown() {

@@ -27,7 +27,7 @@ record WatchLimits(LocalState state, Throttle throttle, int bytesMax) {
         if (tenant != null && limit > 0 && watches.countOf(tenant.name()) >= limit) {
             throttle.countRefusal(tenant);
             return Reply.Refusal.ofTenant(
-                    Overload.TENANT_WATCHES, tenant.name(), limit, "watches at this member", RETRY_AFTER_MS);
+                    Overload.TENANT_WATCHES, tenant.name(), limit, "watches on this member", RETRY_AFTER_MS);
         }
         return checkMemory(sink, watch);
     }
@@ -40,8 +40,8 @@ record WatchLimits(LocalState state, Throttle throttle, int bytesMax) {
                 ? null
                 : Reply.Refusal.overloaded(
                         Overload.WATCHES_BYTES,
-                        "this member has room for " + (bytesMax - watches.bytes()) + " of " + bytesMax
-                                + " bytes of watches, and keeps a reserve for small clients: this client wants "
+                        "this member has " + (bytesMax - watches.bytes()) + " of " + bytesMax
+                                + " bytes for watches free, and keeps a reserve for small clients: this client needs "
                                 + wanted + Usage.neighboursOf(sink.owner()),
                         RETRY_AFTER_MS);
     }

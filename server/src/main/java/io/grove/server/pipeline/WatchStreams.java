@@ -69,7 +69,7 @@ final class WatchStreams {
                 : Reply.Refusal.overloaded(
                         Overload.WATCH_STREAMS,
                         "this member has " + open.size() + " of " + streamsMax
-                                + " watch streams (sessions.max), and keeps the last ones for clients that have few",
+                                + " watch streams (sessions.max), and reserves the rest for clients with few streams",
                         RETRY_AFTER_MS);
     }
 

@@ -72,9 +72,9 @@ public final class CostlyReads {
                 ? null
                 : Reply.Refusal.overloaded(
                         Overload.READ_COST,
-                        "the reads that wait at this member may look at " + limits.waitingMax() + " znodes, of which "
-                                + free + " are free, and no client may have more than that: this client has " + own
-                                + " and wants " + read.cost() + " more" + Usage.neighboursOf(client),
+                        "queued reads on this member may visit " + limits.waitingMax() + " znodes, of which " + free
+                                + " are free, and no client may hold more than remains free: this client holds " + own
+                                + " and needs " + read.cost() + " more" + Usage.neighboursOf(client),
                         RETRY_AFTER_MS);
     }
 
@@ -90,7 +90,7 @@ public final class CostlyReads {
     /** The refusal of a read that was not answered while its client waited. */
     public static Reply.Refusal tooLate() {
         return Reply.Refusal.overloaded(
-                Overload.READ_COST, "the read had to wait too long behind others that look at much", RETRY_AFTER_MS);
+                Overload.READ_COST, "the read waited too long behind other expensive reads", RETRY_AFTER_MS);
     }
 
     private void answerNext() {
@@ -117,7 +117,7 @@ public final class CostlyReads {
             return read.answer();
         } catch (RuntimeException | Error defect) {
             LOG.error("event=defect what=costly_read", defect);
-            return Answer.at(read.state().zxid(), Reply.Refusal.of(RefusalReason.INTERNAL, "a defect of the member"));
+            return Answer.at(read.state().zxid(), Reply.Refusal.of(RefusalReason.INTERNAL, "internal member error"));
         }
     }
 

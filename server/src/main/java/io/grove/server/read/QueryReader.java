@@ -139,6 +139,6 @@ public final class QueryReader {
     }
 
     private static Reply.Refusal noRoom() {
-        return Reply.Refusal.of(RefusalReason.TOO_LARGE, "no room in the answer");
+        return Reply.Refusal.of(RefusalReason.TOO_LARGE, "the response size limit is reached");
     }
 }

@@ -67,13 +67,13 @@ public final class ReadGate {
         if (options.consistency() == Consistency.SESSION && !contact.isInContact()) {
             refused.accept(Reply.Refusal.of(
                     RefusalReason.STALE_READ_REFUSED,
-                    "this member has lost contact to the ensemble and answers only STALE reads"));
+                    "this member has lost contact with the ensemble and serves only STALE reads"));
             return;
         }
         if (options.consistency() == Consistency.STALE && !contact.isRestored()) {
             refused.accept(Reply.Refusal.of(
                     RefusalReason.STALE_READ_REFUSED,
-                    "this member has no complete state yet: it still applies what it had before its start, or was not"
+                    "this member has no complete state yet: it is still replaying its log, or has not been"
                             + " added to the ensemble"));
             return;
         }
@@ -139,7 +139,7 @@ public final class ReadGate {
             }
             return Reply.Refusal.of(
                     RefusalReason.STALE_READ_REFUSED,
-                    "this member is at zxid " + state.current().zxid() + " and did not become fresh enough in time");
+                    "this member is at zxid " + state.current().zxid() + " and did not catch up in time");
         }
     }
 }

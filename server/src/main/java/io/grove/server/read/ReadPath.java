@@ -81,7 +81,7 @@ public final class ReadPath {
                 RefusalReason.COMPACTED,
                 zxid > oldest && roots.at(zxid) == null
                         ? "there is no state at zxid " + zxid + ", which a move to this ensemble has skipped"
-                        : "the state at zxid " + zxid + " is no longer kept, the oldest one is that at " + oldest,
+                        : "the state at zxid " + zxid + " is no longer retained; the oldest is at zxid " + oldest,
                 Map.of("oldest_zxid", Long.toString(oldest)),
                 -1);
     }

@@ -53,7 +53,7 @@ public record PageToken(long zxid, int question, String position) {
 
     /** The refusal of a token that does not belong to the query. */
     public static Reply.Refusal foreign() {
-        return Reply.Refusal.badArguments("page_token is not one that was answered to this request");
+        return Reply.Refusal.badArguments("page_token was not issued for this request");
     }
 
     /** As a text of letters, digits, {@code -} and {@code _}. */

@@ -273,7 +273,7 @@ public sealed interface Reply {
         public static Refusal tooLarge(String what, long actual, long limit, String unit) {
             return new Refusal(
                     RefusalReason.TOO_LARGE,
-                    what + " has " + actual + " " + unit + ", allowed are " + limit,
+                    what + " has " + actual + " " + unit + "; the limit is " + limit,
                     Map.of("actual", Long.toString(actual), "limit", Long.toString(limit)),
                     -1);
         }
@@ -356,21 +356,21 @@ public sealed interface Reply {
             return switch (code) {
                 case BAD_ARGUMENTS -> "the request is malformed";
                 case NO_NODE -> "the znode, or the parent of a new one, does not exist";
-                case NODE_EXISTS -> "the znode exists";
+                case NODE_EXISTS -> "the znode already exists";
                 case NOT_EMPTY -> "the znode has children";
-                case BAD_VERSION -> "the version is not the expected one";
-                case NO_CHILDREN_FOR_EPHEMERALS -> "the parent is ephemeral and can have no children";
+                case BAD_VERSION -> "the version does not match";
+                case NO_CHILDREN_FOR_EPHEMERALS -> "the parent is ephemeral and cannot have children";
                 case RUNTIME_INCONSISTENCY -> "an earlier operation of the same commit failed";
-                case SESSION_EXPIRED -> "the session does not exist, or not any more";
-                case SESSION_MOVED -> "the session was attached again since";
-                case WRONG_SECRET -> "the secret is not the session's";
-                case DUPLICATE_WRITE -> "the result of this write was acknowledged and is forgotten";
+                case SESSION_EXPIRED -> "the session does not exist, or has expired";
+                case SESSION_MOVED -> "the session has since been attached elsewhere";
+                case WRONG_SECRET -> "the secret does not belong to the session";
+                case DUPLICATE_WRITE -> "the result of this write was acknowledged and has been discarded";
                 case WRITE_OUT_OF_ORDER -> "the write number does not follow the last one";
-                case NO_AUTH -> "the access control list does not allow it";
-                case INVALID_ACL -> "the access control list is not one that this caller may set";
-                case QUOTA_EXCEEDED -> "a quota, or the session's limit of ephemerals, would be exceeded";
+                case NO_AUTH -> "the ACL does not allow it";
+                case INVALID_ACL -> "the ACL is not valid for this caller";
+                case QUOTA_EXCEEDED -> "a quota, or the session's ephemeral znode limit, would be exceeded";
                 case TOO_LARGE ->
-                    "what the reads of the commit answer is too much, or the parents or the tree are too deep";
+                    "the reads of the commit return too much data, or the parents or the tree are too deep";
             };
         }
     }

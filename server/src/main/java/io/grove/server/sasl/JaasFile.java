@@ -55,7 +55,7 @@ public final class JaasFile {
         while (tokens.ttype != StreamTokenizer.TT_EOF) {
             boolean isWanted = text("the name of a section").equals(wanted);
             if (isWanted && found != null) {
-                throw problem("the section " + wanted + " is there twice");
+                throw problem("the section " + wanted + " occurs twice");
             }
             expect('{');
             List<Entry> entries = new ArrayList<>();

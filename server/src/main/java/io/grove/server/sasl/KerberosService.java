@@ -46,7 +46,7 @@ final class KerberosService {
             KeyTab keys = KeyTab.getInstance(principal, file);
             if (keys.getKeys(principal).length == 0) {
                 throw new SaslSetupException(
-                        "the keytab " + file + " has no key of " + principal + " that this Java can use");
+                        "the keytab " + file + " has no key for " + principal + " that this JVM can use");
             }
             subject = new Subject(true, Set.of(principal), Set.of(), Set.of(keys));
             service = name.replaceFirst("[/@].*", "");
@@ -62,11 +62,11 @@ final class KerberosService {
     private static File keytab(String path) throws SaslSetupException {
         File file = new File(path.replaceFirst("^(?i:file):", ""));
         if (!file.isFile() || !file.canRead()) {
-            throw new SaslSetupException("the keytab " + file + " is no file that the member can read");
+            throw new SaslSetupException("the keytab " + file + " is not a file that the member can read");
         }
         try (InputStream in = Files.newInputStream(file.toPath())) {
             if (in.read() != KEYTAB_FIRST_BYTE) {
-                throw new SaslSetupException(file + " is no keytab");
+                throw new SaslSetupException(file + " is not a keytab");
             }
         } catch (IOException | InvalidPathException e) {
             throw new SaslSetupException("the keytab " + file + " can't be read: " + e.getMessage());
@@ -102,7 +102,7 @@ final class KerberosService {
             throw new SaslException("the keytab can't be used", e.getException());
         }
         if (server == null) {
-            throw new SaslException("this Java lacks the module jdk.security.jgss");
+            throw new SaslException("this JVM lacks the module jdk.security.jgss");
         }
         return server;
     }

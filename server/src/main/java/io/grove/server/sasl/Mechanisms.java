@@ -47,7 +47,7 @@ public final class Mechanisms {
 
     private static String text(Path file) throws SaslSetupException {
         if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
-            throw new SaslSetupException("it is no file that the member can read");
+            throw new SaslSetupException("it is not a file that the member can read");
         }
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(FILE_BYTES_MAX + 1);

@@ -95,7 +95,7 @@ public final class Negotiation {
         }
         return Authenticator.isGoodId(claimed)
                 ? new Proven(answer, mechanisms.identities(claimed))
-                : failed("the name is too long, or no text");
+                : failed("the name is too long, or is not text");
     }
 
     /** The protocol does not name the mechanism, but only the first token of DIGEST-MD5 is empty. */
@@ -110,7 +110,7 @@ public final class Negotiation {
         }
         SaslServer digest = Sasl.createSaslServer("DIGEST-MD5", SERVICE, DIGEST_SERVER, null, this::answer);
         if (digest == null) {
-            throw new SaslException("this Java does not have the mechanism");
+            throw new SaslException("this JVM does not support the mechanism");
         }
         return digest;
     }

@@ -37,9 +37,9 @@ public interface CertificateCheck {
         Instant from = own.getNotBefore().toInstant();
         Instant until = own.getNotAfter().toInstant();
         if (now.isBefore(from)) {
-            return about(material, "is not valid before " + from + ": do the clocks agree?");
+            return about(material, "is not valid before " + from + ": are the clocks synchronized?");
         }
-        return now.isAfter(until) ? about(material, "has expired at " + until) : Optional.empty();
+        return now.isAfter(until) ? about(material, "expired at " + until) : Optional.empty();
     }
 
     private static Optional<String> ofPurpose(TlsMaterial material, String name, String identifier, String need) {

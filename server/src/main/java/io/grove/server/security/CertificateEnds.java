@@ -54,8 +54,8 @@ final class CertificateEnds {
         for (End end : distinct()) {
             if (end.at().isBefore(now.plus(WARNED_BEFORE))) {
                 LOG.warn(
-                        "event={} file={} subject=\"{}\" valid_until={}: renew the file, the member reads it again by"
-                                + " itself",
+                        "event={} file={} subject=\"{}\" valid_until={}: renew the file; the member reloads it"
+                                + " automatically",
                         end.at().isAfter(now) ? "certificate_ends_soon" : "certificate_has_ended",
                         end.file(),
                         end.certificate().getSubjectX500Principal().getName(),

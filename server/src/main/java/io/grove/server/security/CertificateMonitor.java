@@ -114,13 +114,13 @@ public final class CertificateMonitor implements AutoCloseable {
             Optional<String> objection = suitability.objection(material, now());
             if (objection.isPresent() && hasBetterThan(material)) {
                 useAuthoritiesOf(material);
-                throw new TlsFilesException(files.certificate() + " would be refused: " + objection.get());
+                throw new TlsFilesException(files.certificate() + " would be rejected: " + objection.get());
             }
             user.use(material);
             present = material;
             ends.use(this, files, material);
             objection.ifPresent(why -> LOG.warn(
-                    "event=certificate_unfit file={}: connections will be refused, replace the file; {}",
+                    "event=certificate_unfit file={}: connections will be rejected, replace the file; {}",
                     files.certificate(),
                     why));
         }

@@ -72,7 +72,7 @@ public final class MemberTls implements PeerTls {
             context.init(current.own(), current.others(), null);
             return context;
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java has no TLS", e);
+            throw new IllegalStateException("this JVM does not support TLS", e);
         }
     }
 
@@ -88,7 +88,7 @@ public final class MemberTls implements PeerTls {
             log.log(
                     "peer_unknown",
                     RefusalLog.host(from),
-                    objection.get() + "; it would be refused with peer.tls.mode=required");
+                    objection.get() + "; it would be rejected with peer.tls.mode=required");
             return null;
         }
         refused(from, objection.get());
@@ -100,7 +100,7 @@ public final class MemberTls implements PeerTls {
             Certificate[] chain = session.getPeerCertificates();
             return MemberCertificate.objection((X509Certificate) chain[0], members.get());
         } catch (SSLPeerUnverifiedException e) {
-            return Optional.of("it shows no certificate");
+            return Optional.of("it presents no certificate");
         }
     }
 

@@ -59,18 +59,18 @@ final class MemberTrust extends X509ExtendedTrustManager {
         try {
             certificate.checkValidity();
         } catch (CertificateExpiredException e) {
-            return "has ended at " + certificate.getNotAfter().toInstant();
+            return "expired at " + certificate.getNotAfter().toInstant();
         } catch (CertificateNotYetValidException e) {
-            return "is valid from " + certificate.getNotBefore().toInstant() + " on: do the clocks agree?";
+            return "is not valid before " + certificate.getNotBefore().toInstant() + ": are the clocks synchronized?";
         }
         if (Stream.iterate((Throwable) cause, next -> next != null, Throwable::getCause)
                 .noneMatch(MemberTrust::isForeign)) {
-            return "is refused: " + cause.getMessage();
+            return "is rejected: " + cause.getMessage();
         }
         return certificate.getIssuerX500Principal().equals(certificate.getSubjectX500Principal())
                 ? "is self-signed"
                 : "is signed by " + certificate.getIssuerX500Principal().getName()
-                        + ", which is no authority in peer.tls.trust.file";
+                        + ", which is not a CA in peer.tls.trust.file";
     }
 
     /** No authority of that name, or another one of the same name. */
@@ -111,7 +111,7 @@ final class MemberTrust extends X509ExtendedTrustManager {
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-        throw new CertificateException("it is not known which host was meant");
+        throw new CertificateException("the expected host is unknown");
     }
 
     @Override

@@ -8,7 +8,7 @@ import io.grove.tree.SessionId;
 public interface Renewal {
     /** The reason for which a member sends a client away. */
     Reply.Refusal UNCONFIRMED = Reply.Refusal.of(
-            RefusalReason.NO_LEADER, "no leader has confirmed the session to this member: continue at another one");
+            RefusalReason.NO_LEADER, "no leader has confirmed the session to this member: reconnect to another member");
 
     /** Its session. */
     SessionId sessionId();

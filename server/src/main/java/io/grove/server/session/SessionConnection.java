@@ -183,7 +183,7 @@ public final class SessionConnection implements WatchSink, Renewal {
         } else if (hasEventsInSilence
                 && TimeUnit.NANOSECONDS.toMillis(nowNanos - silentSinceNanos) > timeoutMs * 2 / 3) {
             outbox.offer(new OutboundFrame.Ended(Reply.Refusal.of(
-                    RefusalReason.NO_LEADER, "nothing has arrived from the client: continue at another member")));
+                    RefusalReason.NO_LEADER, "nothing has arrived from the client: reconnect to another member")));
         }
     }
 
@@ -233,8 +233,8 @@ public final class SessionConnection implements WatchSink, Renewal {
         if (isClosing) {
             end(new OutboundFrame.Closed(zxid));
         } else {
-            end(new OutboundFrame.Ended(Reply.Refusal.of(
-                    RefusalReason.SESSION_EXPIRED, "session " + sessionId + " does not exist any more")));
+            end(new OutboundFrame.Ended(
+                    Reply.Refusal.of(RefusalReason.SESSION_EXPIRED, "session " + sessionId + " no longer exists")));
         }
     }
 
@@ -255,7 +255,7 @@ public final class SessionConnection implements WatchSink, Renewal {
     /** The session was attached again. Guarded by the state lock. */
     void moved() {
         end(new OutboundFrame.Ended(Reply.Refusal.of(
-                RefusalReason.SESSION_MOVED, "session " + sessionId + " was attached again, elsewhere or here")));
+                RefusalReason.SESSION_MOVED, "session " + sessionId + " was attached by another stream")));
     }
 
     /** The client has lost rights. The session continues. Guarded by the state lock. */

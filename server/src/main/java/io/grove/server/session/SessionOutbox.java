@@ -270,8 +270,9 @@ public final class SessionOutbox {
     private Reply.Refusal refusal(long wanted) {
         return Reply.Refusal.overloaded(
                 Overload.OUTBOX,
-                "the client reads too slowly: " + wanted + " bytes would wait for it, allowed are " + limits.bytesMax()
-                        + " or " + limits.framesMax() + " frames, and no more than is free for all clients",
+                "the client reads too slowly: " + wanted + " bytes would be queued for it; the limit is "
+                        + limits.bytesMax() + " or " + limits.framesMax()
+                        + " frames, and no more than remains free for all clients",
                 OVERFLOW_RETRY_MS);
     }
 

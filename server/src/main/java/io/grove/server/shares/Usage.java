@@ -82,8 +82,8 @@ public final class Usage {
     /** The end of a refusal that says what a client holds. */
     public static String neighboursOf(Owner owner) {
         return owner.tenant().isEmpty()
-                ? "; other connections from its address count in part"
-                : "; the other clients of the tenant " + owner.tenant() + " count, too";
+                ? "; other connections from its address count toward this in part"
+                : "; the other clients of the tenant " + owner.tenant() + " count toward this, too";
     }
 
     /** What the other connections of the address hold; those of the same user count twice. */

@@ -217,7 +217,7 @@ public final class Throttle implements AppliedObserver {
                 Overload.TENANT_REQUESTS,
                 tenant.name(),
                 tenant.limits().requestsPerSecond(),
-                "requests a second",
+                "requests per second",
                 retryAfterMs);
     }
 
@@ -228,8 +228,7 @@ public final class Throttle implements AppliedObserver {
             return null;
         }
         countRefusal(tenant);
-        return Reply.Refusal.ofTenant(
-                Overload.TENANT_REQUESTS, tenant.name(), 1, "change of its roles a second", waitMs);
+        return Reply.Refusal.ofTenant(Overload.TENANT_REQUESTS, tenant.name(), 1, "role change per second", waitMs);
     }
 
     /** Counts a refusal for another limit of a tenant. Needs no lock. */

@@ -37,7 +37,7 @@ public final class BoundedText implements HttpResponse.BodySubscriber<String> {
     public void onNext(List<ByteBuffer> buffers) {
         for (ByteBuffer buffer : buffers) {
             if (buffer.remaining() > bytesMax - bytes.size()) {
-                text.completeExceptionally(new IOException("the answer has more than " + bytesMax + " bytes"));
+                text.completeExceptionally(new IOException("the response has more than " + bytesMax + " bytes"));
                 cancel.run();
                 return;
             }

@@ -32,7 +32,7 @@ final class Documents {
         } catch (NoSuchFileException e) {
             throw new IOException(file + " does not exist", e);
         } catch (AccessDeniedException e) {
-            throw new IOException("this user may not read " + file, e);
+            throw new IOException(file + " is not readable by this user", e);
         }
     }
 

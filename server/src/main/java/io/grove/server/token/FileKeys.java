@@ -14,7 +14,8 @@ record FileKeys(String issuer, Path file) implements KeySource {
     public KeySet open() throws IOException {
         KeySet found = fetch();
         if (found.keys().isEmpty()) {
-            throw new IOException(file + " has no key for signatures: RSA from 2048 bits, P-256, P-384 or P-521");
+            throw new IOException(
+                    file + " has no usable signing key: RSA with at least 2048 bits, P-256, P-384 or P-521");
         }
         return found;
     }

@@ -68,7 +68,7 @@ final class IssuersFile {
                                 + " NAME.groups.claim or NAME.trust.file");
             }
             if (!Identity.isName(parts.group(1))) {
-                throw refusal(number, "the name of an issuer has up to 63 letters, digits, '.', '-' and '_'");
+                throw refusal(number, "an issuer name may have up to 63 letters, digits, '.', '-' and '_'");
             }
             Line line = new Line(number, key, one.getProperty(key, "").strip());
             if (line.value().isEmpty() && !parts.group(2).equals("groups.claim")) {
@@ -81,7 +81,7 @@ final class IssuersFile {
                     .computeIfAbsent(parts.group(1), name -> new HashMap<>())
                     .put(parts.group(2), line);
             if (earlier != null) {
-                throw refusal(number, key + " is already in line " + earlier.number());
+                throw refusal(number, key + " is already on line " + earlier.number());
             }
         }
     }
@@ -121,7 +121,7 @@ final class IssuersFile {
     private KeySource source(Line issuer, @Nullable Line keys, @Nullable Line trust) throws IssuersException {
         if (keys != null && !HAS_SCHEME.matcher(keys.value()).lookingAt()) {
             if (trust != null) {
-                throw refusal(trust.number(), trust.key() + " has no use, because " + keys.key() + " is a file");
+                throw refusal(trust.number(), trust.key() + " has no effect, because " + keys.key() + " is a file");
             }
             return new FileKeys(issuer.value(), path(keys));
         }

@@ -57,7 +57,7 @@ final class Token {
                     + String.join(", ", ALGORITHMS));
         }
         if (header.getCriticalParams() != null || !header.isBase64URLEncodePayload()) {
-            throw new InvalidTokenException("the token's header demands an extension");
+            throw new InvalidTokenException("the token's header requires an unsupported extension");
         }
         return new Token(signed, claims);
     }
@@ -138,7 +138,7 @@ final class Token {
         if (!Authenticator.isGoodId(id)) {
             throw new InvalidTokenException(
                     "the token's subject or one of its groups is not valid Unicode, or has more than "
-                            + Authenticator.ID_CHARS_MAX + " characters with the name of the issuer");
+                            + Authenticator.ID_CHARS_MAX + " characters including the issuer name");
         }
         return new Identity(scheme, id);
     }
@@ -147,7 +147,7 @@ final class Token {
         if (claims.get(claim) instanceof String text && !text.isEmpty()) {
             return text;
         }
-        throw new InvalidTokenException("the token has no claim " + claim + " with a string");
+        throw new InvalidTokenException("the token has no string claim " + claim);
     }
 
     private long timeMs(String claim) throws InvalidTokenException {

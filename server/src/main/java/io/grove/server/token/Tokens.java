@@ -50,7 +50,7 @@ public final class Tokens implements TokenVerifier, AutoCloseable {
     private static final long NOT_BEFORE_LEEWAY_MS = 60_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(Tokens.class);
-    private static final TokenVerdict BUSY = TokenVerdict.refused(Outcome.BUSY, "too many tokens wait for their check");
+    private static final TokenVerdict BUSY = TokenVerdict.refused(Outcome.BUSY, "too many tokens await verification");
 
     private final GroveConfig config;
     private final Ticker ticker;
@@ -110,7 +110,7 @@ public final class Tokens implements TokenVerifier, AutoCloseable {
         if (config.get(TokenSettings.KUBERNETES)) {
             if (all.stream().anyMatch(issuer -> issuer.name().equals(Issuer.KUBERNETES))) {
                 throw new IssuersException(
-                        "jwt.issuers.file has k8s.issuer, but jwt.kubernetes takes the name k8s: choose another");
+                        "jwt.issuers.file has k8s.issuer, but jwt.kubernetes reserves the name k8s: rename it");
             }
             Path account = config.get(Settings.KUBERNETES_ACCOUNT).orElse(KubernetesApi.POD_ACCOUNT);
             KeySource source = new KubernetesKeys(TokenSettings.kubernetesApi(config), account);
@@ -169,7 +169,7 @@ public final class Tokens implements TokenVerifier, AutoCloseable {
                         : TokenVerdict.refused(
                                 Outcome.UNAVAILABLE,
                                 "this member does not know the token's key, and the issuer "
-                                        + keys.issuer().name() + " is slow or fails; the member's log names failures");
+                                        + keys.issuer().name() + " is slow or failing; see the member's log");
             });
         });
     }
@@ -182,7 +182,7 @@ public final class Tokens implements TokenVerifier, AutoCloseable {
         Throwable defect = Objects.requireNonNullElse(failure.getCause(), failure);
         LOG.error(
                 "event=token_check_failed type={} at={}", defect.getClass().getName(), List.of(defect.getStackTrace()));
-        return TokenVerdict.refused(Outcome.INVALID, "the check of the token has failed; see the member's log");
+        return TokenVerdict.refused(Outcome.INVALID, "token verification failed; see the member's log");
     }
 
     private Check check(String text, String hash) {

@@ -105,7 +105,7 @@ final class WebKeys implements KeySource {
         }
         URI keys = url(Documents.text(document, "jwks_uri", nameOf(start)));
         if (keys == null || (isEncrypted(start) && !isEncrypted(keys))) {
-            throw new IOException("the jwks_uri of " + nameOf(start) + " is not a URL with https");
+            throw new IOException("the jwks_uri of " + nameOf(start) + " is not an https URL");
         }
         return keys;
     }
@@ -144,7 +144,7 @@ final class WebKeys implements KeySource {
 
     private List<X509Certificate> readAuthorities() throws IOException {
         try {
-            return trust == null ? List.of() : PemFiles.certificates(trust, Password.none("give a file in PEM"));
+            return trust == null ? List.of() : PemFiles.certificates(trust, Password.none("use a PEM file"));
         } catch (PemException e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -167,7 +167,7 @@ final class WebKeys implements KeySource {
         try {
             return TrustedAuthorities.context(authorities);
         } catch (GeneralSecurityException e) {
-            throw new IOException("the trusted authorities can't be used: " + e, e);
+            throw new IOException("the trusted CAs can't be used: " + e, e);
         }
     }
 }

@@ -66,7 +66,7 @@ final class SpanExport {
 
     private static String reason(@Nullable Throwable failure) {
         Throwable cause = failure == null ? null : failure.getCause();
-        return cause == null ? "it has answered with an error" : cause.toString();
+        return cause == null ? "it returned an error" : cause.toString();
     }
 
     private final class Watched implements SpanExporter {

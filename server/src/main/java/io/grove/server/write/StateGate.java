@@ -137,7 +137,7 @@ public final class StateGate {
         if (nowMs >= nextWarningMs) {
             nextWarningMs = nowMs + WARNING_EVERY_MS;
             LOG.warn(
-                    "event=state_full bytes={} limit={}: writes beyond state.bytes.max are refused",
+                    "event=state_full bytes={} limit={}: writes beyond state.bytes.max are rejected",
                     state.footprint().bytes(),
                     limit.bytesMax());
         }

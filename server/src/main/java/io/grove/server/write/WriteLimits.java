@@ -18,15 +18,15 @@ public record WriteLimits(int writesInFlightMax, StateLimit stateLimit) {
         if (lane.writes() >= writesInFlightMax) {
             return Reply.Refusal.overloaded(
                     Overload.WRITES,
-                    "the stream has " + lane.writes() + " writes in flight, as many as it may",
+                    "the stream has " + lane.writes() + " writes in flight, which is the limit",
                     RETRY_AFTER_MS);
         }
         long unacknowledgedMax = stateLimit.unacknowledgedMax(state.footprint());
         if (writeNumber - lane.acknowledged() > unacknowledgedMax) {
             return Reply.Refusal.overloaded(
                     Overload.UNACKNOWLEDGED,
-                    "the state is beyond state.bytes.max, so a session may have only " + unacknowledgedMax
-                            + " writes whose answers it has not acknowledged",
+                    "the state exceeds state.bytes.max, so a session may have only " + unacknowledgedMax
+                            + " writes with unacknowledged responses",
                     RETRY_AFTER_MS);
         }
         Session session = state.sessions().find(lane.sessionId());
@@ -34,8 +34,8 @@ public record WriteLimits(int writesInFlightMax, StateLimit stateLimit) {
         return kept >= UNACKNOWLEDGED_FACTOR * writesInFlightMax
                 ? Reply.Refusal.overloaded(
                         Overload.UNACKNOWLEDGED,
-                        "the client has not acknowledged the answers of " + kept
-                                + " writes, which the ensemble has to keep for it",
+                        "the client has not acknowledged the responses to " + kept
+                                + " writes, which the ensemble must retain",
                         RETRY_AFTER_MS)
                 : null;
     }

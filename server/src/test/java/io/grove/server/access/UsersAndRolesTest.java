@@ -289,7 +289,7 @@ class UsersAndRolesTest {
             reader.ok("Get", "{'path':'/shop'}");
         }
         assertThat(reader.ok("CheckAccess", "{'path':'/shop','permission':'PERMISSION_READ'}"))
-                .contains("'allowed':true", "will refuse");
+                .contains("'allowed':true", "will deny");
         root.addUser("watcher")
                 .answers("Watch", "{'path':'/shop','mode':'WATCH_MODE_ONE_SHOT_DATA'}")
                 .next();

@@ -101,7 +101,7 @@ class AdminGuardTest {
 
                 HttpResponse<String> refused = get(client, "http" + there, null);
                 assertThat(refused.statusCode()).isEqualTo(400);
-                assertThat(refused.body()).isEqualTo("this port speaks TLS only: use https://\n");
+                assertThat(refused.body()).isEqualTo("this port accepts only TLS: use https://\n");
             }
         }
     }

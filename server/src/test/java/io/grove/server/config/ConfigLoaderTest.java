@@ -163,7 +163,7 @@ class ConfigLoaderTest {
     }
 
     @Test
-    void theEffectiveConfigurationNamesEachOrigin() throws Exception {
+    void theEffectiveConfigurationHasTheGivenSettingsWithTheirOrigins() throws Exception {
         Path file = file("tick=100ms");
 
         List<String> effective = ConfigLoader.load(
@@ -171,12 +171,12 @@ class ConfigLoaderTest {
                 .effective();
 
         assertThat(effective)
-                .hasSameSizeAs(Settings.ALL)
+                .hasSize(with().size() + 2)
+                .noneMatch(line -> line.endsWith("(default)"))
                 .contains(
                         "member=m1 (flag --member)",
                         "cluster=c (environment GROVE_CLUSTER)",
-                        "tick=100ms (file " + file + " line 1)",
-                        "bootstrap=true (default)");
+                        "tick=100ms (file " + file + " line 1)");
     }
 
     @ParameterizedTest
@@ -189,17 +189,18 @@ class ConfigLoaderTest {
                 "tick=-1s                  | 10ms to 10s",
                 "tick=1s                   | at most a quarter of session.timeout.min",
                 "data.bytes.max=1GiB       | 1KiB to 16MiB",
-                "request.bytes.max=1MiB    | at least data.bytes.max and 1MiB, which is 2MiB",
+                "request.bytes.max=1MiB    | at least data.bytes.max plus 1MiB, which is 2MiB",
                 "outbox.bytes.max=1MiB     | at least request.bytes.max, which is 4MiB",
                 "bytes.in.flight.max=4MiB  | at least twice request.bytes.max, which is 8MiB",
                 "bootstrap=yes             | true or false",
                 "admin.port=70000          | 0 to 65535",
-                "admin.port=2282           | none of this member's other ports, in members and elsewhere",
+                "admin.port=2282           | a port that this member does not already use, in members or another"
+                        + " setting",
                 "client.tls.client.auth=sure | none, optional, required",
                 "client.tls.client.auth=required | none, unless client.tls.certificate.file is given",
-                "client.tls.trust.file=ca  | nothing, as client.tls.client.auth is none",
-                "client.tls.key.file=key   | nothing, unless client.tls.certificate.file is given",
-                "client.tls.certificate.file=crt | nothing, unless client.tls.key.file is given",
+                "client.tls.trust.file=ca  | empty, because client.tls.client.auth is none",
+                "client.tls.key.file=key   | empty, unless client.tls.certificate.file is given",
+                "client.tls.certificate.file=crt | empty, unless client.tls.key.file is given",
                 "client.tls.reload.interval=1ms  | 100ms to 1h",
                 "cluster=a b               | 1 to 63 letters, digits, '-' and '_'",
                 "snapshots.kept=9999999999999999999 | 2 to 100",
@@ -309,7 +310,7 @@ class ConfigLoaderTest {
                 .containsExactly(
                         "sesion.timeout.min=2s is not a known key; did you mean session.timeout.min?"
                                 + " from: flag --sesion.timeout.min",
-                        "colour=blue is not a known key; see docs/reference/configuration.md for the keys there are;"
+                        "colour=blue is not a known key; see docs/reference/configuration.md for the valid keys;"
                                 + " from: flag --colour",
                         "argument 'tick=1s' is not allowed; allowed: --key=value; from: flag",
                         "argument '--tick' is not allowed; allowed: --key=value; from: flag");
@@ -326,7 +327,7 @@ class ConfigLoaderTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "m1=h:1:2:3,m2=h:4:5:6            | 1, 3 or 5 members, to begin with",
+                "m1=h:1:2:3,m2=h:4:5:6            | 1, 3 or 5 members when bootstrap is true",
                 "m1=h:1:2:3,m1=h:4:5:6,m3=h:7:8:9 | each id once",
                 "m1=h:1:2:3,m2=h:3:5:6,m3=h:7:8:9 | each host and port once"
             })
@@ -355,7 +356,8 @@ class ConfigLoaderTest {
         assertThat(problems(flags, Map.of()))
                 .containsExactly(
                         "join=true is not allowed; allowed: false when bootstrap is true; from: flag --join",
-                        "members=m1=h:1:2:3 is not allowed; allowed: this member and some that can be asked, to join;"
+                        "members=m1=h:1:2:3 is not allowed; allowed: this member and at least one existing member when"
+                                + " join is true;"
                                 + " from: flag --members");
     }
 
@@ -400,7 +402,7 @@ class ConfigLoaderTest {
         assertThat(problems(with("--config=" + file, "--cluster=a", "--cluster=b"), Map.of()))
                 .containsExactlyInAnyOrder(
                         "cluster=b is not allowed; allowed: each key once; from: flag --cluster",
-                        "tick=200ms is not allowed; allowed: each key once, it stands in line 1 already; from: file "
+                        "tick=200ms is not allowed; allowed: each key once, but it is already on line 1; from: file "
                                 + file + " line 2");
     }
 
@@ -420,7 +422,8 @@ class ConfigLoaderTest {
 
         assertThat(problems(List.of("--member=m1", "--members=" + MEMBERS, "--config=" + file), Map.of()))
                 .hasSize(3)
-                .anyMatch(line -> line.startsWith("data has a comment after its value; allowed: a comment in a line"))
+                .anyMatch(line ->
+                        line.startsWith("data has a comment after its value; allowed: a comment on a separate line"))
                 .anyMatch(line -> line.startsWith("restore.file has a comment after its value"))
                 .anyMatch(line -> line.startsWith("cluster=a#b is not allowed"));
     }

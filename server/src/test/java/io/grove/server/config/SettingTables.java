@@ -1,8 +1,10 @@
 package io.grove.server.config;
 
 import static java.util.Map.entry;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Writes the tables of docs/reference/configuration.md from the catalogue of settings. */
@@ -16,15 +18,38 @@ final class SettingTables {
             entry(Settings.SESSION_TIMEOUT_MIN, "Sessions and passwords"),
             entry(TokenSettings.ISSUERS_FILE, "Tokens"),
             entry(SaslSettings.JAAS_FILE, "SASL"),
-            entry(Settings.CONNECTIONS_PER_ADDRESS_MAX, "Limits for clients"),
-            entry(Settings.HISTORY_CHANGES_MAX, "Watches and past states"),
+            entry(Settings.CONNECTIONS_PER_ADDRESS_MAX, "Client limits"),
+            entry(Settings.HISTORY_CHANGES_MAX, "Watches and recent states"),
             entry(Settings.TICK, "Timing"),
             entry(Settings.SNAPSHOT_ENTRIES, "Log, snapshots and disk"),
-            entry(Settings.BACKUP_FOLDER, "Backups by schedule"),
-            entry(Settings.AUDIT_ENABLED, "Who did what"),
+            entry(Settings.BACKUP_FOLDER, "Scheduled backups"),
+            entry(Settings.AUDIT_ENABLED, "Audit log"),
             entry(Settings.TRACING_ENDPOINT, "Traces"));
 
+    /** The settings that a typical installation sets. */
+    private static final Set<String> BASIC = keys("""
+            cluster member members data join admin.password zookeeper.port console.port client.tls.certificate.file
+            client.tls.key.file client.tls.trust.file client.tls.client.auth peer.tls.mode authentication.required
+            backup.folder
+            """);
+
+    /** The settings that only tests and performance tuning need. */
+    private static final Set<String> TUNING = keys("""
+            client.tls.reload.interval session.rush.grace calls.per.connection.max requests.in.flight.max
+            bytes.in.flight.max writes.in.flight.max outboxes.bytes.max watches.bytes.max read.cost.max
+            watch.history.changes.max watch.history.bytes.max batch.commands.max history.states.max
+            history.states.bytes.max tick request.timeout staleness.max election.timeout.min election.timeout.max
+            keepalive reap.interval container.empty.max snapshot.entries snapshot.log.bytes snapshots.kept
+            snapshots.bytes.kept log.entries.kept log.bytes.kept disk.stall.max
+            """);
+
     private SettingTables() {}
+
+    private static Set<String> keys(String text) {
+        Set<String> keys = Set.of(text.strip().split("\\s+"));
+        assertThat(Settings.ALL.stream().map(Setting::key)).containsAll(keys);
+        return keys;
+    }
 
     static String markdown() {
         return Settings.ALL.stream().map(SettingTables::row).collect(Collectors.joining());
@@ -35,8 +60,17 @@ final class SettingTables {
         String head = heading == null
                 ? ""
                 : "\n### " + heading + "\n\n| key | default | allowed | meaning |\n|---|---|---|---|\n";
-        return head + "| `" + setting.key() + "` | " + byDefault(setting) + " | " + setting.allowed() + " | "
+        // The default column already shows that a value may be empty.
+        String allowed = setting.allowed().replace(", or empty", "");
+        return head + "| `" + setting.key() + "` | " + byDefault(setting) + " | " + allowed + " | " + mark(setting)
                 + setting.meaning() + " |\n";
+    }
+
+    private static String mark(Setting<?> setting) {
+        if (BASIC.contains(setting.key())) {
+            return "**Basic.** ";
+        }
+        return TUNING.contains(setting.key()) ? "*Tuning.* " : "";
     }
 
     private static String byDefault(Setting<?> setting) {
@@ -44,6 +78,6 @@ final class SettingTables {
         if (value == null) {
             return "required";
         }
-        return value.isEmpty() ? "nothing" : "`" + value + "`";
+        return value.isEmpty() ? "empty" : "`" + value + "`";
     }
 }

@@ -59,14 +59,14 @@ class DivergenceTest {
             await().atMost(TestEnsemble.LONG).until(() -> !failures.isEmpty());
             falsified.close();
 
-            assertThat(failures.get(0)).contains("the state of member " + victim + " is not that of the others");
+            assertThat(failures.get(0)).contains("the state of member " + victim + " differs from the others'");
             assertThat(folder.resolve(victim).resolve("grove.diverged"))
                     .content()
                     .contains(failures.get(0));
             GroveServer again = server(ensemble, victim);
             assertThatThrownBy(again::start)
                     .isInstanceOf(ServerStartException.class)
-                    .hasMessageContaining("differed from the others'");
+                    .hasMessageContaining("diverged from the others'");
             ensemble.awaitReady();
             assertThat(ensemble.running()).hasSize(2);
         }

@@ -88,11 +88,11 @@ class KubernetesApiTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "403 | {\"message\": \"forbidden\"}    | answers 403 for statefulsets/grove/scale: forbidden",
-                "502 | <html>                          | answers 502",
-                "200 | <html>                          | unknown form",
-                "200 | {}                              | unknown form",
-                "200 | {\"spec\": {\"replicas\": 1.5}} | unknown form"
+                "403 | {\"message\": \"forbidden\"}    | returned 403 for statefulsets/grove/scale: forbidden",
+                "502 | <html>                          | returned 502",
+                "200 | <html>                          | unknown format",
+                "200 | {}                              | unknown format",
+                "200 | {\"spec\": {\"replicas\": 1.5}} | unknown format"
             })
     void aBadAnswerIsAnError(int code, String answer, String expected) {
         status = code;

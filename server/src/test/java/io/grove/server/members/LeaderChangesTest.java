@@ -118,7 +118,7 @@ class LeaderChangesTest {
         Played ensemble = new Played("ANX/", "N", "N");
         ensemble.silenceMs = SILENCE_MS_MAX / 2;
 
-        assertThatThrownBy(() -> replace(ensemble)).hasMessageContaining("1 answers, which is no majority");
+        assertThatThrownBy(() -> replace(ensemble)).hasMessageContaining("1 answers, which is not a majority");
 
         assertThat(logged).isEmpty();
     }

@@ -46,9 +46,9 @@ class AdmissionControllerTest {
         assertThat(refusal.reason()).isEqualTo(RefusalReason.OVERLOADED);
         assertThat(refusal.metadata()).containsEntry("limited_by", "requests").containsKey("retry_after_ms");
         assertThat(refusal.message())
-                .isEqualTo("this member has room for 49 of 100 requests in flight, and a client"
-                        + " may hold no more than is free: 50 are of this client"
-                        + "; other connections from its address count in part");
+                .isEqualTo("this member has 49 of 100 requests in flight free, and no client may hold more than remains"
+                        + " free: this client holds 50; other connections from its address count toward this"
+                        + " in part");
     }
 
     @Test

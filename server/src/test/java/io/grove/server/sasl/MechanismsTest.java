@@ -90,9 +90,9 @@ final class MechanismsTest {
             Server { a.B required password="hidden"; };                        | neither an option user_NAME nor
             Server { }; Server { };                                            | twice
             Server { KRB5 useTicketCache=true; };                              | needs the options keyTab and principal
-            Server { KRB5 keyTab="FOLDER" principal="*"; };                    | no file that the member can read
-            Server { KRB5 keyTab="FOLDER/jaas.conf" principal="*"; };          | is no keytab
-            Server { KRB5 keyTab="KEYTAB" principal="zookeeper/x@A.TEST"; };   | has no key of zookeeper/x@A.TEST
+            Server { KRB5 keyTab="FOLDER" principal="*"; };                    | not a file that the member can read
+            Server { KRB5 keyTab="FOLDER/jaas.conf" principal="*"; };          | is not a keytab
+            Server { KRB5 keyTab="KEYTAB" principal="zookeeper/x@A.TEST"; };   | has no key for zookeeper/x@A.TEST
             Server { KRB5 keyTab="KEYTAB" principal="@"; };                    | the principal @ can't be used
             """)
     void aMistakeIsNamedWithoutAnyPassword(String jaas, String problem) {
@@ -107,7 +107,7 @@ final class MechanismsTest {
     void aMemberDoesNotStartWithoutItsFile() {
         assertThatThrownBy(() -> TestEnsemble.start(folder, 1, "--sasl.jaas.file=" + folder.resolve("none")))
                 .isInstanceOf(ServerStartException.class)
-                .hasMessageEndingWith("none can't be used: it is no file that the member can read");
+                .hasMessageEndingWith("none can't be used: it is not a file that the member can read");
     }
 
     @Test

@@ -78,7 +78,7 @@ class CertificateMonitorTest {
                 .contains("digitalSignature");
         assertThat(objection(
                         write(named("a").notBefore(yesterday.minusSeconds(9)).notAfter(yesterday))))
-                .contains("has expired");
+                .contains("expired at");
         assertThat(objection(write(named("a").buildIssuedBy(authority())))).contains("peer.tls.trust.file");
         assertThat(objection(write(new CertificateBuilder().subject("CN=a")))).contains("not for localhost");
     }

@@ -58,7 +58,7 @@ class KeyFormsTest {
         assertRefused(new TlsFiles(keys, keys, null, null, null), "needs a password: set client.tls.key.password.file");
         assertRefused(new TlsFiles(keys, keys, null, wrong, null), "the password in " + wrong + " is wrong");
         assertRefused(new TlsFiles(trust, trust, null, password, null), "is it the trust store?");
-        assertRefused(new TlsFiles(cut, cut, null, password, null), "cut off");
+        assertRefused(new TlsFiles(cut, cut, null, password, null), "truncated");
     }
 
     @Test
@@ -90,7 +90,7 @@ class KeyFormsTest {
                 .isEqualTo(pem.read());
         assertRefused(
                 new TlsFiles(pem.certificate(), key, null, null, null),
-                "holds an encrypted key, which needs a password");
+                "contains an encrypted key, which needs a password");
         assertRefused(new TlsFiles(pem.certificate(), key, null, wrong, null), "is wrong");
     }
 

@@ -64,19 +64,19 @@ class MemberTrustTest {
                 member().notBefore(Instant.parse("2020-01-01T00:00:00Z"))
                         .notAfter(Instant.parse("2020-02-01T00:00:00Z"))
                         .buildIssuedBy(authority),
-                "has ended at ");
+                "expired at ");
         refuses(
                 member().notBefore(Instant.parse("2100-01-01T00:00:00Z"))
                         .notAfter(Instant.parse("2100-02-01T00:00:00Z"))
                         .buildIssuedBy(authority),
-                "is valid from ");
+                "is not valid before ");
         refuses(member().setIsCertificateAuthority(true).buildSelfSigned(), "is self-signed");
-        refuses(member().buildIssuedBy(authority("CN=other")), "is signed by CN=other, which is no authority in");
-        refuses(member().buildIssuedBy(authority("CN=ca")), "is signed by CN=ca, which is no authority in");
+        refuses(member().buildIssuedBy(authority("CN=other")), "is signed by CN=other, which is not a CA in");
+        refuses(member().buildIssuedBy(authority("CN=ca")), "is signed by CN=ca, which is not a CA in");
         refuses(
                 member().addExtendedKeyUsage(ExtendedKeyUsage.PKIX_KP_SERVER_AUTH)
                         .buildIssuedBy(authority),
-                "is refused: ");
+                "is rejected: ");
     }
 
     @Test

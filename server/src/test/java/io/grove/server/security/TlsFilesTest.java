@@ -97,14 +97,14 @@ class TlsFilesTest {
     void refusesWhatIsNoCertificate(String text) throws Exception {
         Files.writeString(files.certificate(), text);
 
-        problem().startsWith(files.certificate() + " does not hold certificates: ");
+        problem().startsWith(files.certificate() + " does not contain certificates: ");
     }
 
     @Test
     void refusesAnAuthorityThatIsNone() throws Exception {
         Files.writeString(files.trust(), "no certificate");
 
-        problem().startsWith(files.trust() + " does not hold certificates: ");
+        problem().startsWith(files.trust() + " does not contain certificates: ");
     }
 
     /** As {@code openssl genrsa -traditional}, {@code openssl ecparam -genkey} and cert-manager write them. */
@@ -136,15 +136,15 @@ class TlsFilesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "CERTIFICATE REQUEST, it has a request for a certificate",
+        "CERTIFICATE REQUEST, it contains a certificate signing request",
         "OPENSSH PRIVATE KEY, ssh-keygen",
-        "PUBLIC KEY, it has a public key",
-        "CERTIFICATE, it has only certificates"
+        "PUBLIC KEY, it contains a public key",
+        "CERTIFICATE, it contains only certificates"
     })
     void saysWhatAFileHasInsteadOfAKey(String form, String instead) throws Exception {
         Files.writeString(files.key(), "-----BEGIN " + form + "-----\nAAAA\n-----END " + form + "-----\n");
 
-        problem().startsWith(files.key() + " does not hold a private key: ").contains(instead);
+        problem().startsWith(files.key() + " does not contain a private key: ").contains(instead);
     }
 
     @Test
@@ -162,14 +162,15 @@ class TlsFilesTest {
         Files.writeString(files.key(), authority.issue("CN=other", algorithm).getPrivateKeyPEM());
 
         problem()
-                .isEqualTo(files.key() + " does not hold the private key of the certificate in " + files.certificate());
+                .isEqualTo(
+                        files.key() + " does not contain the private key of the certificate in " + files.certificate());
     }
 
     @Test
     void refusesAKeyThatIsCutOff() throws Exception {
         Files.writeString(files.key(), "-----BEGIN PRIVATE KEY-----\nMIGHAgEA\n-----END PRIVATE KEY-----\n");
 
-        problem().isEqualTo(files.key() + " holds a private key that is damaged");
+        problem().isEqualTo(files.key() + " contains a damaged private key");
     }
 
     private AbstractStringAssert<?> problem() {

@@ -42,16 +42,16 @@ class IssuersFileTest {
             a.issuer=https://a                                   | a.audience is missing
             a.audience=g                                         | a.issuer is missing
             ;a.isuer=https://a                                   | line 2: the key must be
-            a/b.issuer=https://a                                 | line 1: the name of an issuer
+            a/b.issuer=https://a                                 | line 1: an issuer name
             a.issuer=                                            | line 1: a.issuer has no value
             a.audience="g"                                       | line 1: a.audience must have a value without
             a.audience=g # ours                                  | line 1: a.audience must have a value without
-            a.audience=g;a.audience=h                            | line 2: a.audience is already in line 1
+            a.audience=g;a.audience=h                            | line 2: a.audience is already on line 1
             a.keys=c:\\users                                     | line 1: a backslash
             a.audience=g;a.issuer=http://a                       | line 2: a.issuer must be a URL
             a.audience=g;a.issuer=http://127.0.0.1.invalid       | line 2: a.issuer must be a URL
             a.audience=g;a.issuer=i;a.keys=https://u:hidden@a    | line 3: a.keys must be a URL
-            a.audience=g;a.issuer=i;a.keys=k;a.trust.file=t      | line 4: a.trust.file has no use
+            a.audience=g;a.issuer=i;a.keys=k;a.trust.file=t      | line 4: a.trust.file has no effect
             a.audience=g;a.issuer=i;a.keys=k;b.audience=g;b.issuer=i | line 5: b has the same issuer and audience
             """)
     void aMistakeIsNamed(String lines, String message) {

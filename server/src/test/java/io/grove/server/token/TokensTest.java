@@ -200,11 +200,11 @@ class TokensTest {
         assertInvalid(tokens, with("aud", "other"), "not for the audience grove");
         assertInvalid(tokens, with("aud", null), "not for the audience grove");
         assertInvalid(tokens, with("iss", "other\n"), "does not know the token's issuer other?");
-        assertInvalid(tokens, with("iss", null), "no claim iss");
+        assertInvalid(tokens, with("iss", null), "no string claim iss");
         assertInvalid(tokens, with("exp", null), "no claim exp");
         assertInvalid(tokens, with("exp", "tomorrow"), "no claim exp");
         assertRefused(tokens, with("nbf", clock.wallMillis() / 1_000 + 120), Outcome.NOT_YET, "not valid before");
-        assertInvalid(tokens, with("sub", ""), "no claim sub");
+        assertInvalid(tokens, with("sub", ""), "no string claim sub");
         assertInvalid(tokens, with("sub", "x".repeat(1_024)), "more than 1024 characters");
         assertInvalid(tokens, with("groups", List.of(1)), "a list of strings");
         assertInvalid(
@@ -466,7 +466,7 @@ class TokensTest {
         issuer.goDown();
         assertThatThrownBy(() -> start("local.keys=keys.json")).hasMessageContainingAll("local.keys", "does not exist");
         Files.writeString(file, new JWKSet(List.<JWK>of(weak, forEncryption)).toString(true));
-        assertThatThrownBy(() -> start("local.keys=keys.json")).hasMessageContaining("no key for signatures");
+        assertThatThrownBy(() -> start("local.keys=keys.json")).hasMessageContaining("no usable signing key");
         Files.writeString(file, "\uFEFF{\"keys\": [7, {\"kty\": \"RSA\"}, " + curve.toPublicJWK() + "]}\r\n");
 
         Tokens tokens = start("local.keys=keys.json");
@@ -525,7 +525,7 @@ class TokensTest {
         documents.put(KeySource.DISCOVERY, discovery(url + "/", url + "/keys"));
         assertThatThrownBy(keys::fetch).hasMessageContaining("names the issuer " + url + "/, not");
         documents.put(KeySource.DISCOVERY, discovery(url, issuer.url() + "/keys"));
-        assertThatThrownBy(keys::fetch).hasMessageContaining("not a URL with https");
+        assertThatThrownBy(keys::fetch).hasMessageContaining("not an https URL");
         documents.put(KeySource.DISCOVERY, discovery(url, url + "/keys"));
         documents.put("/keys", "<html>");
         assertThatThrownBy(keys::fetch).hasMessageContaining("not a JSON object");

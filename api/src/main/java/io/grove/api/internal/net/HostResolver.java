@@ -84,7 +84,7 @@ public final class HostResolver extends NameResolver {
         try {
             return StatusOr.fromValue(target.lookup.find(args));
         } catch (UnknownHostException e) {
-            return unavailable("is not known");
+            return unavailable("cannot be resolved");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return unavailable("was not looked up");
@@ -94,7 +94,7 @@ public final class HostResolver extends NameResolver {
     }
 
     private StatusOr<List<EquivalentAddressGroup>> unavailable(String why) {
-        return StatusOr.fromStatus(Status.UNAVAILABLE.withDescription("the host " + target.host + " " + why));
+        return StatusOr.fromStatus(Status.UNAVAILABLE.withDescription("host " + target.host + " " + why));
     }
 
     @Override

@@ -55,6 +55,6 @@ final class Certificates {
     }
 
     private static PemException none(Content content, String why) {
-        return new PemException(content.file() + " does not hold certificates: " + why, null);
+        return new PemException(content.file() + " does not contain certificates: " + why, null);
     }
 }

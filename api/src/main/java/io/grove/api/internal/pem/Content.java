@@ -41,13 +41,13 @@ record Content(Path file, byte[] bytes) {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(BYTES_MAX + 1);
             if (bytes.length > BYTES_MAX) {
-                throw new PemException(file + " has more than 16 MiB, too much for certificates or keys", null);
+                throw new PemException(file + " is larger than 16 MiB, too large for a certificate or key file", null);
             }
             return new Content(file, bytes);
         } catch (NoSuchFileException e) {
             throw new PemException(file + " does not exist", e);
         } catch (AccessDeniedException e) {
-            throw new PemException(file + " may not be read by this user", e);
+            throw new PemException(file + " is not readable by this user", e);
         } catch (IOException e) {
             throw new PemException(file + " can't be read: " + e.getMessage(), e);
         }
@@ -76,16 +76,16 @@ record Content(Path file, byte[] bytes) {
         if (text.isEmpty()) {
             return "it is empty";
         } else if (text.startsWith("LS0tLS1CRUdJTi")) {
-            return "it is encoded once more, as in a secret of Kubernetes; 'base64 -d' decodes it";
+            return "it is Base64-encoded, as in a Kubernetes secret; decode it with 'base64 -d'";
         } else if (!blocks(".*CERTIFICATE REQUEST").isEmpty()) {
-            return "it has a request for a certificate, which an authority has yet to sign";
+            return "it contains a certificate signing request, which a CA has yet to sign";
         } else if (!blocks("OPENSSH PRIVATE KEY").isEmpty()) {
-            return "it has a key in the form of OpenSSH; 'ssh-keygen -p -m PKCS8' converts it";
+            return "it contains a key in OpenSSH format; convert it with 'ssh-keygen -p -m PKCS8'";
         } else if (!blocks(".*PUBLIC KEY").isEmpty()) {
-            return "it has a public key";
+            return "it contains a public key";
         } else if (text.contains("-BEGIN ") && blocks(".*").isEmpty()) {
-            return "its block of PEM is cut off or damaged";
+            return "its PEM block is truncated or damaged";
         }
-        return "it has none that can be read from PEM, DER, PKCS #12 or JKS";
+        return "nothing in it can be read as PEM, DER, PKCS #12 or JKS";
     }
 }

@@ -40,7 +40,7 @@ final class Element {
 
     private static void require(boolean isSound) {
         if (!isSound) {
-            throw new IllegalArgumentException("its DER is damaged");
+            throw new IllegalArgumentException("its DER encoding is damaged");
         }
     }
 

@@ -51,6 +51,6 @@ public final class Password {
     PemException refusal(Path locked, String what) {
         return file == null
                 ? new PemException(locked + " " + what + ", which needs a password: " + remedy, null, true)
-                : new PemException(locked + " " + what + ", and the password in " + file + " is wrong for it", null);
+                : new PemException(locked + " " + what + ", and the password in " + file + " is wrong", null);
     }
 }

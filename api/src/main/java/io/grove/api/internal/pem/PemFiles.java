@@ -33,7 +33,7 @@ public final class PemFiles {
         return PrivateKeys.in(isOneFile ? shown : Content.read(key), password)
                 .identityAmong(certificates)
                 .orElseThrow(() -> new PemException(
-                        key + " does not hold the private key of the certificate in " + certificate, null));
+                        key + " does not contain the private key of the certificate in " + certificate, null));
     }
 
     /** The first of these certificates whose private key is in a file; empty if the file has only other keys. */
@@ -53,8 +53,8 @@ public final class PemFiles {
             throw new PemException(
                     file + " has several keys, "
                             + entries.stream().map(Store.Entry::alias).toList()
-                            + ": choose one by giving its certificate as a file of its own ('keytool -exportcert'),"
-                            + " and the store as the key",
+                            + ": to choose one, export its certificate ('keytool -exportcert'), and use that file as"
+                            + " the certificate and the store as the key",
                     null);
         }
         return fit.get(0).identity();

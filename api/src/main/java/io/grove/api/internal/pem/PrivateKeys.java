@@ -56,8 +56,8 @@ final class PrivateKeys {
             return new PrivateKeys(file, keys, Store.chains(entries));
         }
         if (!areIn(content)) {
-            String instead = Certificates.areIn(content) ? "it has only certificates" : content.description();
-            throw new PemException(file + " does not hold a private key: " + instead, null);
+            String instead = Certificates.areIn(content) ? "it contains only certificates" : content.description();
+            throw new PemException(file + " does not contain a private key: " + instead, null);
         }
         List<String> candidates = password.candidates();
         try {
@@ -70,14 +70,15 @@ final class PrivateKeys {
             }
         } catch (NoSuchAlgorithmException e) {
             throw new PemException(
-                    file + " holds a key that is encrypted by a method that Grove does not read;"
-                            + " 'openssl pkcs8 -topk8 -v2 aes256' converts it",
+                    file
+                            + " contains a key with an unsupported encryption method; convert it with 'openssl pkcs8"
+                            + " -topk8 -v2 aes256'",
                     e);
         } catch (GeneralSecurityException | IllegalArgumentException e) {
-            throw new PemException(file + " holds a private key that is damaged", e);
+            throw new PemException(file + " contains a damaged private key", e);
         }
         if (keys.isEmpty()) {
-            throw password.refusal(file, "holds an encrypted key");
+            throw password.refusal(file, "contains an encrypted key");
         }
         return new PrivateKeys(file, keys, List.of());
     }

@@ -52,8 +52,9 @@ record Store(Content content, String type, Password password) {
             throw unreadable(e);
         }
         if (found.isEmpty()) {
-            throw problem("without a certificate that is marked as trusted: 'keytool -importcert' adds one, and"
-                    + " 'openssl pkcs12 -nokeys' converts others to PEM");
+            throw problem(
+                    "without a trusted certificate: add one with 'keytool -importcert', or convert the store to PEM"
+                            + " with 'openssl pkcs12 -nokeys'");
         }
         return found;
     }
@@ -76,8 +77,9 @@ record Store(Content content, String type, Password password) {
             throw unreadable(e);
         }
         if (found.isEmpty()) {
-            throw problem("without a private key that Java reads: is it the trust store? Otherwise"
-                    + " 'openssl pkcs12 -nodes' converts it to PEM");
+            throw problem(
+                    "without a private key that Java can read: is it the trust store? If not, convert it to PEM with"
+                            + " 'openssl pkcs12 -nodes'");
         }
         return found;
     }
@@ -107,9 +109,9 @@ record Store(Content content, String type, Password password) {
         }
         throw password.file() == null
                 ? password.refusal(content.file(), what())
-                : problem("whose key '" + alias + "' the password in " + password.file()
-                        + " does not open: if the key has a"
-                        + " password of its own, 'keytool -keypasswd' changes it to that of the store");
+                : problem("whose key '" + alias + "' cannot be opened with the password in " + password.file()
+                        + ": if the key has a separate password, change it to the store's password with"
+                        + " 'keytool -keypasswd'");
     }
 
     /** Certificates that are not encrypted need no password, which would only verify the file. */
@@ -128,8 +130,9 @@ record Store(Content content, String type, Password password) {
             }
         }
         if (type.equals("PKCS12") && candidates.get(0).chars().anyMatch(letter -> letter > '~')) {
-            throw problem("that the password in " + password.file() + " does not open: it is wrong, or this Java"
-                    + " takes only passwords in ASCII; 'openssl pkcs12 -nodes' converts the store to PEM");
+            throw problem("that cannot be opened with the password in " + password.file()
+                    + ": the password is wrong, or this JVM accepts only ASCII passwords; 'openssl pkcs12"
+                    + " -nodes' converts the store to PEM");
         }
         throw password.refusal(content.file(), what());
     }
@@ -169,7 +172,7 @@ record Store(Content content, String type, Password password) {
 
     private PemException unreadable(Exception cause) {
         return new PemException(
-                content.file() + " " + what() + " that is cut off, damaged or of a kind that Java does not read ("
+                content.file() + " " + what() + " that is truncated, damaged or of a type that Java cannot read ("
                         + cause + ")",
                 cause);
     }

@@ -74,7 +74,7 @@ public final class DurationText {
             case "d", "day", "days" -> 86_400 * SECOND;
             case "w", "week", "weeks" -> 7 * 86_400 * SECOND;
             case "mo", "month", "months", "y", "year", "years" ->
-                throw new IllegalArgumentException("months and years have no fixed length, so give days");
+                throw new IllegalArgumentException("months and years have no fixed length, so use days");
             case "" -> throw new IllegalArgumentException("a number has no unit");
             default -> throw new IllegalArgumentException("the units are ms, s, m, h, d and w");
         };

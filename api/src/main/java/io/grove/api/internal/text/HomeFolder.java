@@ -26,7 +26,7 @@ public final class HomeFolder {
             return Path.of(text);
         }
         Path home = of(environment)
-                .orElseThrow(() -> new IllegalArgumentException("~ has no meaning, because HOME is not set"));
+                .orElseThrow(() -> new IllegalArgumentException("~ cannot be expanded, because HOME is not set"));
         return Path.of(home + text.substring(1));
     }
 }

@@ -193,7 +193,7 @@ class CertsCommandTest {
         assertThat(out).contains("grove_1,localhost").hasLineCount(2);
         assertFails(
                 1,
-                "does not hold certificates",
+                "does not contain certificates",
                 "show",
                 folder.resolve("m1.key").toString());
         assertFails(

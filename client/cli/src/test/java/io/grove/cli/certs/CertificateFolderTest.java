@@ -207,9 +207,9 @@ class CertificateFolderTest {
         Files.copy(other.key("ca"), folder.key("ca"), StandardCopyOption.REPLACE_EXISTING);
         assertRefused(Reason.UNUSABLE, "ca.key does not hold the key", () -> folder.renew("m1", 90));
         Files.writeString(folder.key("ca"), "-----BEGIN EC PRIVATE KEY-----");
-        assertRefused(Reason.UNUSABLE, "does not hold a private key", () -> folder.renew("m1", 90));
+        assertRefused(Reason.UNUSABLE, "does not contain a private key", () -> folder.renew("m1", 90));
         Files.writeString(folder.certificate("ca"), "nonsense");
-        assertRefused(Reason.UNUSABLE, "ca.crt does not hold certificates", () -> folder.renew("m1", 90));
+        assertRefused(Reason.UNUSABLE, "ca.crt does not contain certificates", () -> folder.renew("m1", 90));
         Files.delete(folder.certificate("ca"));
         assertRefused(Reason.NOT_FOUND, "'grove certs init'", () -> folder.add("m2", Holder.client("m2"), 90));
         assertRefused(Reason.NOT_FOUND, "none.crt does not exist", () -> folder.renew("none", 90));

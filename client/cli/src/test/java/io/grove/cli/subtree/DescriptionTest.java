@@ -59,7 +59,7 @@ class DescriptionTest {
             "/a: &a {b: *a}", "the alias *a",
             "/a: 1\n/b: \u001b", "line 2: YAML allows the character U+001B",
             "/a: \"\\UFFFFFFFF\"", "line 1",
-            "/a: {.: {acl: open}}", "line 1: 'open' is no entry",
+            "/a: {.: {acl: open}}", "line 1: 'open' is not an ACL entry",
             "/a: {.: {acls: x}}", "'.' has the data",
             "---\n# nothing\n...", "it is empty");
 

@@ -52,8 +52,8 @@ final class CallbackFuture<T> extends CompletableFuture<T> {
 
     private void refuseToWaitForItself() {
         if (!isDone() && !answer.isDone() && queue.isCurrentThread()) {
-            throw new IllegalStateException("called on the callback thread, which would wait for itself; continue with"
-                    + " thenCompose() or another method of the future");
+            throw new IllegalStateException(
+                    "called on the callback thread, which would deadlock; use thenCompose() or a similar method");
         }
     }
 }

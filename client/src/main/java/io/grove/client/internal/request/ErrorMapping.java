@@ -54,7 +54,7 @@ public final class ErrorMapping {
 
     /** Something was thrown that nothing foresaw. */
     public static GroveException defect(Throwable defect) {
-        return new GroveException(Reason.INTERNAL, "a defect of the client: " + defect);
+        return new GroveException(Reason.INTERNAL, "internal error in the client: " + defect);
     }
 
     /** A refusal by the client itself. */

@@ -39,8 +39,9 @@ final class FirstNumbersCheck {
         }
         return new GroveException(
                 GroveException.Reason.UNIMPLEMENTED,
-                "the write was applied, but " + response.getPath() + " begins with version and sequence number 0:"
-                        + " the member is of an earlier version, and first numbers need feature level 2",
+                "the write was applied, but " + response.getPath()
+                        + " starts with version and sequence number 0: the member runs an earlier version, and first"
+                        + " numbers need feature level 2",
                 GroveException.Facts.of(Map.of("path", response.getPath(), GroveException.APPLIED, "perhaps")));
     }
 }

@@ -138,7 +138,7 @@ public final class RequestMapping {
     /** A token would be proven again on each stream, also after its expiry. */
     public static Request authenticateOfProgram(Credential credential) {
         if (credential.scheme().equals(CredentialStore.JWT)) {
-            throw new IllegalArgumentException("a token is given by ClientConfig.withToken");
+            throw new IllegalArgumentException("set a token with ClientConfig.withToken");
         }
         return authenticate(credential);
     }
@@ -203,7 +203,7 @@ public final class RequestMapping {
             builder.setCheckNotExists(CheckNotExistsRequest.newBuilder().setPath(check.path()));
         } else if (operation instanceof Operation.Create create) {
             if (create.options().turn() != null) {
-                throw new IllegalArgumentException("a commit can't leave a watch");
+                throw new IllegalArgumentException("a commit can't set a watch");
             }
             builder.setCreate(createRequest(create.path(), create.data(), create.options()));
         } else if (operation instanceof Operation.Delete delete) {
@@ -225,7 +225,7 @@ public final class RequestMapping {
             case EXISTS -> builder.setExists(read.getExists());
             case GET -> builder.setGet(read.getGet());
             case LIST_CHILDREN -> builder.setListChildren(read.getListChildren());
-            default -> throw new IllegalArgumentException(read.getOperationCase() + " is not for a commit");
+            default -> throw new IllegalArgumentException(read.getOperationCase() + " is not allowed in a commit");
         }
     }
 

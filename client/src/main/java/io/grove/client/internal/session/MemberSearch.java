@@ -103,7 +103,7 @@ final class MemberSearch {
     /** The current member serves the session, but has accepted no token yet; with the cause, if one is known. */
     void waitsForToken(@Nullable GroveException why) {
         outcomes.put(
-                current(), "member " + current() + " waits for a token" + (why == null ? "" : ": " + why.getMessage()));
+                current(), "member " + current() + " needs a token" + (why == null ? "" : ": " + why.getMessage()));
     }
 
     /** The attempt at the current address has run out of time; {@link #failed} follows. */

@@ -101,7 +101,7 @@ final class StreamAttempt implements Dialer.Listener {
         asked = runtime.loop().now();
         stream = runtime.dialer().dial(member, this, callbackQueue.firstFrames());
         stream.send(first);
-        limit(Math.max(LIMIT_MIN_MS, limits.connectMs()), "can't be connected to");
+        limit(Math.max(LIMIT_MIN_MS, limits.connectMs()), "could not be reached");
     }
 
     private void limit(long delayMs, String what) {
@@ -160,7 +160,7 @@ final class StreamAttempt implements Dialer.Listener {
         }
         long now = runtime.loop().nowNanos();
         if ((heartbeats != null) == frame.hasOpened()) {
-            end("has sent a frame out of place: " + frame.getFrameCase());
+            end("sent an unexpected frame: " + frame.getFrameCase());
             return;
         }
         if (heartbeats == null) {
@@ -227,16 +227,16 @@ final class StreamAttempt implements Dialer.Listener {
         }
         if (callbackQueue.isFull()) {
             if (present.isLost()) {
-                end("has broken the connection");
+                end("dropped the connection");
                 return;
             }
             beats.notListening(now.nanos());
             askPast(present, beats, now.nanos());
         }
         if (beats.checkSilence(now.nanos())) {
-            end("is silent");
+            end("is not responding");
         } else if (beats.isMemberUseless(now.nanos())) {
-            end("is out of contact with the ensemble");
+            end("has lost contact with the ensemble");
         } else if (beats.takeDue(now)) {
             send(ConnectRequest.newBuilder()
                     .setHeartbeat(Heartbeat.newBuilder().setAcknowledgedWriteNumber(owner.acknowledgedWriteNumber()))

@@ -286,7 +286,7 @@ public final class StreamClient extends Reads implements GroveClient {
         try {
             closed.get(requestTimeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            LOG.info("event=closing_in_background reason=\"a callback still runs, or the process is stalled\"");
+            LOG.info("event=closing_in_background reason=\"a callback is still running, or the process is stalled\"");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException e) {

@@ -26,7 +26,7 @@ final class SubmissionQueue {
     private final SessionStatus status;
     private final CallbackQueue callbackQueue;
     private final Runnable take;
-    private volatile String overMessage = "the session is over";
+    private volatile String overMessage = "the session has ended";
     private final Queue<PendingRequest<?>> queue = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean isTakeDue = new AtomicBoolean();
 
@@ -58,8 +58,7 @@ final class SubmissionQueue {
             refuse(
                     request,
                     new GroveException(
-                            Reason.OVERLOADED,
-                            "the client has as many unanswered requests as it may have: " + config.limits()));
+                            Reason.OVERLOADED, "the client has too many pending requests: " + config.limits()));
         } else {
             queue.add(request);
             if (isTakeDue.compareAndSet(false, true)) {
@@ -89,7 +88,7 @@ final class SubmissionQueue {
     /** The session has ended for this reason, which later requests name. */
     void ended(GroveException why) {
         if (why.reason() != Reason.CLOSED && why.reason() != Reason.SESSION_EXPIRED) {
-            overMessage = "the session is over: " + why.getMessage();
+            overMessage = "the session has ended: " + why.getMessage();
         }
     }
 

@@ -108,7 +108,7 @@ public final class Channels {
         try {
             context = read(tls);
         } catch (GroveException e) {
-            LOG.warn("event=certificates_unusable reason=\"{}\": the last ones stay in use", e.getMessage());
+            LOG.warn("event=certificates_unusable reason=\"{}\": keeping the previous ones", e.getMessage());
         }
         lastGood = new Secured(versions, context);
         return context;
@@ -133,9 +133,9 @@ public final class Channels {
     private static SslContext read(ClientTls tls) {
         try {
             Password ofTrust = Password.read(
-                    tls.trustPasswordFile(), "give --tls-ca-password-file, or in Java withTrustPasswordFile");
-            Password ofKey = Password.read(
-                    tls.keyPasswordFile(), "give --tls-key-password-file, or in Java withKeyPasswordFile");
+                    tls.trustPasswordFile(), "use --tls-ca-password-file, or withTrustPasswordFile in Java");
+            Password ofKey =
+                    Password.read(tls.keyPasswordFile(), "use --tls-key-password-file, or withKeyPasswordFile in Java");
             // Netty puts the chain into a store. One in PKCS #12 would refuse authorities that are signed twice.
             SslContextBuilder builder = SslContextBuilder.forClient()
                     .keyStoreType("JKS")

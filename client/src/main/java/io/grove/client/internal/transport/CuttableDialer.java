@@ -61,7 +61,7 @@ public final class CuttableDialer implements Dialer {
         private void breakOff() {
             if (open.remove(this)) {
                 made.cancel();
-                listener.ended(StreamEnd.ofNetwork("is out of reach: a test has cut the line"));
+                listener.ended(StreamEnd.ofNetwork("is unreachable: a test has cut the connection"));
             }
         }
 

@@ -23,28 +23,28 @@ final class TlsFailure {
     static @Nullable String explain(Throwable failure) {
         String description = Status.fromThrowable(failure).getDescription();
         if (description != null && description.contains(PLAIN_TEXT_REFUSED)) {
-            return "speaks TLS on this port, and this client was not told to";
+            return "uses TLS on this port, but this client is not configured for TLS";
         }
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof CertificateExpiredException) {
                 // Java says "NotAfter: " and the time.
-                return "shows a certificate that has expired: " + cause.getMessage();
+                return "presents an expired certificate: " + cause.getMessage();
             }
         }
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             String message = String.valueOf(cause.getMessage());
             if (cause instanceof NotSslRecordException) {
-                return "speaks plain text on this port, and this client was told to use TLS";
+                return "uses plaintext on this port, but this client is configured for TLS";
             }
             if (cause instanceof CertificateException) {
-                return "shows a certificate that this client does not accept: " + message;
+                return "presents a certificate that this client does not accept: " + message;
             }
             if (cause instanceof SSLException && message.equals(ALERT + EXPIRED)) {
-                return "refuses the certificate that this client shows, as it has expired";
+                return "rejects this client's certificate, which has expired";
             }
             if (cause instanceof SSLException && message.startsWith(ALERT)) {
-                return "ends the TLS handshake, as it wants another certificate of this client, or another version of"
-                        + " TLS: " + message.substring(ALERT.length());
+                return "aborted the TLS handshake, because it requires a different client certificate or TLS version: "
+                        + message.substring(ALERT.length());
             }
         }
         return null;

@@ -56,7 +56,7 @@ public final class TokenFetcher {
         private Loop.Timer limit = () -> {};
 
         void begin() {
-            limit = loop.after(limitMs, () -> fail("the source has not answered within " + limitMs + " ms"));
+            limit = loop.after(limitMs, () -> fail("the token source has not answered within " + limitMs + " ms"));
             if (running.get() < CALLS_MAX) {
                 SharedThreads.OF_PROCESS.tokens().execute(task);
             }

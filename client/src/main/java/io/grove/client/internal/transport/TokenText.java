@@ -24,7 +24,7 @@ public final class TokenText {
             throw new IllegalArgumentException("the token is empty");
         }
         if (token.chars().anyMatch(c -> c <= ' ' || c > '~')) {
-            throw new IllegalArgumentException("a token is one word of ASCII");
+            throw new IllegalArgumentException("a token must be ASCII without spaces");
         }
         if (token.length() > CHARACTERS_MAX) {
             throw new IllegalArgumentException(

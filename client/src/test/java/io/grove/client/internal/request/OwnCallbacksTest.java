@@ -39,7 +39,7 @@ class OwnCallbacksTest {
                 .withThrowableThat()
                 .havingCause()
                 .isInstanceOf(IllegalStateException.class)
-                .withMessageContaining("would wait for itself");
+                .withMessageContaining("would deadlock");
         assertThat(alsoWaiting).failsWithin(10, TimeUnit.SECONDS);
         assertThat(later.future()).succeedsWithin(10, TimeUnit.SECONDS);
     }

@@ -10,14 +10,14 @@ import org.junit.jupiter.api.Test;
 class TlsFailureTest {
     @Test
     void aMemberThatRefusesPlainTextIsUnderstood() {
-        Status refusal = Status.PERMISSION_DENIED.withDescription("Connection closed after GOAWAY. HTTP/2 error code:"
-                + " INADEQUATE_SECURITY (Permission denied as protocol is not secure enough to call), debug data: this"
-                + " port speaks TLS only");
+        Status refusal = Status.PERMISSION_DENIED.withDescription(
+                "Connection closed after GOAWAY. HTTP/2 error code: INADEQUATE_SECURITY (Permission denied as protocol"
+                        + " is not secure enough to call), debug data: this port accepts only TLS");
 
         StreamEnd end = StreamEnd.of(refusal.asRuntimeException());
 
         assertThat(end.error().reason()).isEqualTo(Reason.TLS_FAILED);
-        assertThat(end.error()).hasMessage("speaks TLS on this port, and this client was not told to");
+        assertThat(end.error()).hasMessage("uses TLS on this port, but this client is not configured for TLS");
     }
 
     @Test

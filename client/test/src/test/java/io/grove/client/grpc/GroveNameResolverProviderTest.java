@@ -55,7 +55,7 @@ class GroveNameResolverProviderTest {
                 await().atMost(SOON)
                         .untilAsserted(
                                 () -> assertThatThrownBy(() -> stub.getStatus(GetStatusRequest.getDefaultInstance()))
-                                        .hasMessageContaining("no instance of status runs"));
+                                        .hasMessageContaining("no instance of status is running"));
             } finally {
                 channel.shutdownNow();
                 NameResolverRegistry.getDefaultRegistry().deregister(provider);

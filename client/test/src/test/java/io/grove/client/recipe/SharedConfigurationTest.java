@@ -70,7 +70,7 @@ class SharedConfigurationTest {
             assertThat(limits.loaded())
                     .failsWithin(SOON)
                     .withThrowableThat()
-                    .withMessageContaining("the configuration /limits is refused")
+                    .withMessageContaining("the configuration /limits is rejected")
                     .withMessageContaining("none");
 
             other.blocking().set("/limits/range/most", "5".getBytes(UTF_8));

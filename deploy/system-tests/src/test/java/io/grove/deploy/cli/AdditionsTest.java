@@ -52,7 +52,8 @@ class AdditionsTest {
             // Earlier versions of the counter have accepted these, too.
             for (String saved : List.of("\u0664\u0661", " ".repeat(100) + "41")) {
                 client.blocking().set("/n", saved.getBytes(UTF_8));
-                assertThat(commands.run("add", "/n").err()).contains("BAD_ARGUMENTS", "is not a whole number");
+                assertThat(commands.run("add", "/n").err())
+                        .contains("BAD_ARGUMENTS", "is not a 64-bit decimal integer");
                 assertThat(new DistributedCounter(client, "/n").add(1).get()).isEqualTo(42);
             }
         }

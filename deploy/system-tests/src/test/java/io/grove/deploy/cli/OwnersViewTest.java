@@ -351,7 +351,7 @@ class OwnersViewTest {
             for (String path : paths) {
                 client.blocking().create(path, new byte[800_000], CreateOptions.ephemeral());
             }
-            isRefused(ann.run("history", "list", "/shop"), "no room for a past state");
+            isRefused(ann.run("history", "list", "/shop"), "a historical state does not fit");
         }
     }
 
@@ -369,6 +369,6 @@ class OwnersViewTest {
                 .doesNotContain(MARK);
 
         admin.ok("create", "/again/private", MARK, "--acl", "digest:super:xQJmxLMiHGwaqBvst5y6rkB6HQs=:r");
-        isRefused(bob.run("history", "list", "/again"), "the list of /again/private");
+        isRefused(bob.run("history", "list", "/again"), "ACL of /again/private");
     }
 }

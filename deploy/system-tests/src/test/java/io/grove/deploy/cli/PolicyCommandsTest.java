@@ -163,7 +163,7 @@ class PolicyCommandsTest {
         assertThat(ann.ok("can-i", "read", "/app/a")).startsWith("yes: the role app grants");
         Outcome no = root.run("can-i", "write", "/app/a", "--as=user:ann", "--json");
         assertThat(no.exitCode()).isEqualTo(8);
-        assertThat(no.out()).contains("\"allowed\":false", "/app is closed");
+        assertThat(no.out()).contains("\"allowed\":false", "/app is a closed path");
         refused(ann.run("can-i", "read", "/app", "--as=user:root"), 1, "NO_AUTH");
 
         root.ok("role", "duties", "app", "observe,quotas");

@@ -346,7 +346,7 @@ class TenantMoveTest {
 
         source.grove(0, "tenant", "freeze", "filed");
         assertThat(source.grove(0, "tenant", "backup", "filed", file.toString()))
-                .contains("The role all gives");
+                .contains("The role all grants");
 
         MachineState copy = read(file);
         assertThat(copy.access().users().size() + copy.access().roles().size()).isEqualTo(2);

@@ -70,7 +70,7 @@ class TokenCommandsTest {
         assertRefused("--token-file=" + folder.resolve("none"), "there is no such file", expired);
         assertRefused("--token-file=/dev/zero", "more than 64 KiB", expired);
         assertRefused("--token-command=echo hidden; exit 3", "exit code 3", "hidden");
-        assertRefused("--token-command=echo hidden words", "one word", "hidden");
+        assertRefused("--token-command=echo hidden words", "ASCII without spaces", "hidden");
         assertRefused("--token-command=echo hidden", "AUTH_FAILED", "hidden");
         assertRefused("--token-command=yes hidden", "more than 64 KiB", "hidden");
         assertRefused("--token-command=echo " + "hidden".repeat(7_000), "members accept up to 16384", "hidden");
@@ -93,7 +93,7 @@ class TokenCommandsTest {
         Commands.Outcome outcome =
                 impatient.run("get", "/", "--token-command=echo $$ > '" + pid + "'; exec tail -f /dev/null");
 
-        assertThat(outcome.err()).contains("the source has not answered");
+        assertThat(outcome.err()).contains("the token source has not answered");
         long id = Long.parseLong(Files.readString(pid).strip());
         await().until(() -> ProcessHandle.of(id).isEmpty());
     }

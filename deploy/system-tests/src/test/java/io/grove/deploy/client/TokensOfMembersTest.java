@@ -340,12 +340,12 @@ class TokensOfMembersTest {
         assertRefused(() -> issuer.sign(claims), Reason.AUTH_FAILED, "audience");
         assertRefused(once(HOUR.negated()), Reason.TOKEN_EXPIRED, "expired");
         assertRefused(TokenSource.ofFile(folder.resolve("none")), Reason.TOKEN_UNAVAILABLE, "no such file");
-        assertRefused(() -> "two\r\nlines", Reason.TOKEN_UNAVAILABLE, "one word");
+        assertRefused(() -> "two\r\nlines", Reason.TOKEN_UNAVAILABLE, "ASCII without spaces");
         assertRefused(() -> null, Reason.TOKEN_UNAVAILABLE, "empty");
         ClientConfig hanging = config().withRequestTimeout(Duration.ofMillis(300))
                 .withToken(() -> new CompletableFuture<String>().get());
         try (GroveClient client = Grove.connect(hanging)) {
-            assertThat(failure(client.connected())).hasMessageContaining("the source has not answered");
+            assertThat(failure(client.connected())).hasMessageContaining("the token source has not answered");
         }
     }
 

@@ -36,7 +36,7 @@ class ClosedFilesIT {
 
         Distribution.Outcome outcome = Distribution.run(command);
 
-        assertThat(outcome.err()).contains("no permission for " + folder);
+        assertThat(outcome.err()).contains("permission denied for " + folder);
         assertThat(outcome.exitCode()).isOne();
     }
 }

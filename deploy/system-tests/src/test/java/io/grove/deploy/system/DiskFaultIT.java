@@ -109,7 +109,7 @@ class DiskFaultIT {
 
         assertThat(process.exitCode()).as("%s: %s", health, process.lastWords()).isEqualTo(CANNOT_GO_ON);
         assertThat(process.lastWords())
-                .contains("this member can't go on and ends")
+                .contains("this member cannot continue and exits")
                 .doesNotContain("\tat ");
         comesBack(leader);
     }

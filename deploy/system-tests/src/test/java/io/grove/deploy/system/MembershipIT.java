@@ -170,7 +170,7 @@ class MembershipIT {
 
             Distribution.Outcome refused = grove(ensemble, "members", "remove", alive);
             assertThat(refused.exitCode()).as("%s", refused).isEqualTo(1);
-            assertThat(refused.err()).contains("QUORUM_AT_RISK").contains("1 answers, which is no majority");
+            assertThat(refused.err()).contains("QUORUM_AT_RISK").contains("1 answers, which is not a majority");
             assertThat(members(admin)).hasSize(3);
 
             CompletableFuture<List<MemberDescription>> forced =

@@ -127,7 +127,7 @@ class StartRefusalIT {
 
     @Test
     void aDataFolderThatCannotBeMade() throws Exception {
-        Path file = Files.writeString(folder.resolve("file"), "not a folder");
+        Path file = Files.writeString(folder.resolve("file"), "not a directory");
 
         assertRefused(server(flags("--data=" + file.resolve("data"))), CANNOT_START, file.toString());
     }

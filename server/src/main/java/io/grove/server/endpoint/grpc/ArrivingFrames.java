@@ -100,7 +100,7 @@ final class ArrivingFrames extends Http2FrameListenerDecorator {
         Channel channel = context.channel();
         if (!isCutOff && channel.bytesBeforeWritable() > UNSENT_BYTES_MAX && channel.isActive()) {
             isCutOff = true;
-            NetworkBuffers.cutOff(channel, "the client begins calls and does not read");
+            NetworkBuffers.cutOff(channel, "the client starts calls without reading the responses");
         }
         if (holders == null) {
             holders = new Holders(buffers.requestsOf(channel), buffers.answersOf(channel));

@@ -39,7 +39,7 @@ final class BackupCalls {
     BackupCalls(EndpointServices services, Headers headers, Executor executor, Executor writer) {
         this.services = services;
         this.headers = headers;
-        this.calls = new LongCalls(services, executor, writer, 1, "this member makes another backup");
+        this.calls = new LongCalls(services, executor, writer, 1, "this member is already making a backup");
     }
 
     void run(BackupRequest request, StreamObserver<BackupResponse> observer) {

@@ -34,7 +34,7 @@ final class Callers {
 
     static final Refusal MALFORMED = Refusal.of(
             RefusalReason.AUTH_FAILED,
-            "the authorization header is not Basic base64(user:password), nor Bearer with a token");
+            "the authorization header must be Basic base64(user:password), or Bearer with a token");
 
     private Callers() {}
 

@@ -145,19 +145,19 @@ final class ClientLimits extends ServerTransportFilter implements ServerIntercep
             return Refusal.overloaded(
                     Overload.CONNECTIONS,
                     "there are " + address.connections + " connections from " + connection.address
-                            + ", as many as there may be",
+                            + ", which is the limit",
                     RETRY_AFTER_MS);
         }
         if (isStream && isReached(address.streams, streamsPerAddressMax)) {
             return Refusal.overloaded(
                     Overload.STREAMS,
-                    "there are " + address.streams + " streams to " + connection.address + ", as many as there may be",
+                    "there are " + address.streams + " streams to " + connection.address + ", which is the limit",
                     RETRY_AFTER_MS);
         }
         return isReached(connection.calls, callsPerConnectionMax)
                 ? Refusal.overloaded(
                         Overload.CALLS,
-                        "the connection has " + connection.calls + " calls, as many as it may",
+                        "the connection has " + connection.calls + " calls, which is the limit",
                         CALL_RETRY_AFTER_MS)
                 : null;
     }

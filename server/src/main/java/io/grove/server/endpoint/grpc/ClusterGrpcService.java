@@ -224,7 +224,7 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                 observer,
                 () -> {
                     MachineState state = services.core().state();
-                    Visibility visibility = visibility(state, Operation.GET_LOAD, "seeing who causes load");
+                    Visibility visibility = visibility(state, Operation.GET_LOAD, "viewing the load");
                     String tenant = request.getTenant();
                     requireNone(visibility.refusalOf(tenant, state));
                     Visibility shown = tenant.isEmpty() ? visibility : Visibility.ofOwners(state, List.of(tenant));
@@ -246,7 +246,7 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                 () -> {
                     MachineState state = services.core().state();
                     AuditQuery query = AuditMapping.query(request, state);
-                    Visibility visibility = visibility(state, Operation.LIST_AUDIT_RECORDS, "reading who did what");
+                    Visibility visibility = visibility(state, Operation.LIST_AUDIT_RECORDS, "reading the audit log");
                     if (!visibility.isWhole()) {
                         request.getTenantsList().forEach(tenant -> requireNone(visibility.refusalOf(tenant, state)));
                     }

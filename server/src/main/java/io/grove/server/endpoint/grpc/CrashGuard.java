@@ -62,7 +62,7 @@ final class CrashGuard implements ServerInterceptor {
                     close(Refusal.badArguments("the message is malformed: " + malformed.getMessage()));
                 } else {
                     LOG.error("event=defect call={}", call.getMethodDescriptor().getFullMethodName(), problem);
-                    close(Refusal.of(RefusalReason.INTERNAL, "a defect of the member"));
+                    close(Refusal.of(RefusalReason.INTERNAL, "internal member error"));
                 }
             }
         }

@@ -57,8 +57,8 @@ final class CredentialCalls implements ServerInterceptor {
     /** The size of all messages that wait, so that guessers cannot fill the heap. */
     private static final long HELD_BYTES_MAX = 16 << 20;
 
-    private static final Proof NO_ROOM = Proof.refused(
-            Refusal.overloaded(Overload.PASSWORDS, "too much data waits for the check of its credentials", 1_000));
+    private static final Proof NO_ROOM =
+            Proof.refused(Refusal.overloaded(Overload.PASSWORDS, "too much data is waiting for authentication", 1_000));
 
     private final EndpointServices services;
     private final Supplier<Executor> currentLoop;

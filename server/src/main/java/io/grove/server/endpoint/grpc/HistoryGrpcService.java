@@ -47,8 +47,8 @@ final class HistoryGrpcService extends HistoryServiceGrpc.HistoryServiceImplBase
     HistoryGrpcService(EndpointServices services, Executor executor, Executor threads, Executor replays) {
         this.tenants = new TenantHistoryCalls(services, replays);
         this.services = services;
-        this.calls =
-                new LongCalls(services, executor, threads, CALLS_MAX, "this member sends its history to other clients");
+        this.calls = new LongCalls(
+                services, executor, threads, CALLS_MAX, "this member is busy sending its history to other clients");
     }
 
     @Override
@@ -130,7 +130,7 @@ final class HistoryGrpcService extends HistoryServiceGrpc.HistoryServiceImplBase
                         e);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new InterruptedIOException("the member stops");
+                throw new InterruptedIOException("the member is stopping");
             }
             answer.put(PurgeHistoryResponse.getDefaultInstance());
         });

@@ -144,13 +144,13 @@ final class LongCalls {
                 // A reader of the history leaves when it has enough.
                 refusal = observer.isCancelled() && operation == Operation.READ_HISTORY
                         ? null
-                        : Refusal.overloaded(Overload.BACKUPS, "the answer was not read in time", RETRY_AFTER_MS);
+                        : Refusal.overloaded(Overload.BACKUPS, "the response was not read in time", RETRY_AFTER_MS);
             } catch (IOException e) {
                 LOG.warn("event=call_failed operation={} reason=\"{}\"", operation.label(), e.toString());
                 refusal = Refusal.of(RefusalReason.INTERNAL, String.valueOf(e.getMessage()));
             } catch (RuntimeException | Error e) {
                 LOG.error("event=defect operation={}", operation, e);
-                refusal = Refusal.of(RefusalReason.INTERNAL, "a defect of the member");
+                refusal = Refusal.of(RefusalReason.INTERNAL, "internal member error");
             }
             places.release();
             end(refusal);
@@ -165,7 +165,7 @@ final class LongCalls {
                     end(refused.refusal());
                 } else {
                     LOG.error("event=defect operation={}", operation, failure);
-                    end(Refusal.of(RefusalReason.INTERNAL, "a defect of the member"));
+                    end(Refusal.of(RefusalReason.INTERNAL, "internal member error"));
                 }
             });
         }

@@ -68,7 +68,7 @@ final class MemberCallAnswers {
             return refused.refusal();
         }
         LOG.error("event=defect", cause);
-        return Refusal.of(RefusalReason.INTERNAL, "a defect of the member");
+        return Refusal.of(RefusalReason.INTERNAL, "internal member error");
     }
 
     private <T> void refuse(Operation operation, StreamObserver<T> observer, Refusal refusal, long start) {

@@ -105,12 +105,12 @@ final class PacedStream<T> {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new NotReadException("the member stops");
+            throw new NotReadException("the member is stopping");
         } finally {
             lock.unlock();
         }
         if (call.isCancelled()) {
-            throw new NotReadException("the client has gone");
+            throw new NotReadException("the client has disconnected");
         }
     }
 }

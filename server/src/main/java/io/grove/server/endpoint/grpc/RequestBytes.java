@@ -119,7 +119,7 @@ public final class RequestBytes {
             if (plain.length > bytesMax) {
                 throw new RefusedException(new Refusal(
                         RefusalReason.TOO_LARGE,
-                        "the message has more than " + bytesMax + " bytes when it is inflated",
+                        "the message has more than " + bytesMax + " bytes after decompression",
                         Map.of("actual", Integer.toString(plain.length), "limit", Integer.toString(bytesMax)),
                         -1));
             }

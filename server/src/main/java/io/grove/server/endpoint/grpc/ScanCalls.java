@@ -153,7 +153,7 @@ final class ScanCalls {
     private static Refusal tooMany() {
         return Refusal.overloaded(
                 Overload.SCANS,
-                "this member has " + SCANS_MAX + " scans, and this client is among those with most",
+                "this member is running " + SCANS_MAX + " scans, and this client has its share of them",
                 RETRY_AFTER_MS);
     }
 
@@ -204,7 +204,7 @@ final class ScanCalls {
                 }
             } catch (RuntimeException | Error e) {
                 LOG.error("event=defect operation={}", Operation.SCAN, e);
-                refuse(Refusal.of(RefusalReason.INTERNAL, "a defect of the member"));
+                refuse(Refusal.of(RefusalReason.INTERNAL, "internal member error"));
             }
         }
 

@@ -109,7 +109,7 @@ final class SessionDrain {
             LOG.error("event=defect what=session_drain", defect);
             isEnded = true;
             source.disconnected();
-            call.onError(ErrorMapping.toException(Refusal.of(RefusalReason.INTERNAL, "a defect of the member")));
+            call.onError(ErrorMapping.toException(Refusal.of(RefusalReason.INTERNAL, "internal member error")));
         }
     }
 

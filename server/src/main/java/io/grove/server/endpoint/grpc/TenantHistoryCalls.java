@@ -54,7 +54,8 @@ final class TenantHistoryCalls {
                 1,
                 WAITING_MAX,
                 () -> overloaded(WAITING_MAX
-                        + " owners wait for the history at this member, and this one is among those with most calls"));
+                        + " history requests of tenant owners are queued on this member, and this owner has"
+                        + " its share of them"));
     }
 
     private static RefusedException overloaded(String why) {
@@ -109,7 +110,7 @@ final class TenantHistoryCalls {
         long start = services.ticker().nanos();
         Runnable check = () -> {
             if (answer.isCancelled() || services.ticker().nanos() - start > TimeUnit.SECONDS.toNanos(TURN_S)) {
-                throw overloaded("the member has replayed its history for " + TURN_S + " s, and gives others a turn");
+                throw overloaded("the history replay was stopped after " + TURN_S + " s to let other requests run");
             }
         };
         LongSupplier room = () -> services.core().stateLimit().bytesMax()
@@ -132,15 +133,15 @@ final class TenantHistoryCalls {
         } catch (HeapTooSmallException e) {
             throw new RefusedException(Refusal.of(
                     RefusalReason.TOO_LARGE,
-                    "the member has no room for a past state beside the present one within"
-                            + " state.bytes.max: ask a user with the duty BACKUP"));
+                    "a historical state does not fit beside the current state within state.bytes.max: ask a"
+                            + " user with the duty BACKUP"));
         } catch (PacedStream.NotReadException e) {
-            throw overloaded("the answer was not read in time");
+            throw overloaded("the client did not read the response in time");
         } catch (IOException e) {
             // The cause may name znodes of others.
             LOG.warn("event=call_failed operation=read_history reason=\"{}\"", e.toString());
             throw new RefusedException(
-                    Refusal.of(RefusalReason.INTERNAL, "the member cannot replay its history; its log says why"));
+                    Refusal.of(RefusalReason.INTERNAL, "the member cannot replay its history; see its log"));
         }
     }
 }

@@ -146,7 +146,7 @@ final class UnaryAnswers {
             message = translation.apply(answer);
         } catch (RuntimeException | Error e) {
             LOG.error("event=defect operation={}", operation, e);
-            refuse(operation, observer, Refusal.of(RefusalReason.INTERNAL, "a defect of the member"), start);
+            refuse(operation, observer, Refusal.of(RefusalReason.INTERNAL, "internal member error"), start);
             return;
         }
         observer.onNext(message);

@@ -85,7 +85,7 @@ final class WatchDrain {
             // Polled events are lost, so the stream ends, and the client resumes from the last zxid it has seen.
             LOG.error("event=defect what=watch_drain", defect);
             stop();
-            call.onError(ErrorMapping.toException(Refusal.of(RefusalReason.INTERNAL, "a defect of the member")));
+            call.onError(ErrorMapping.toException(Refusal.of(RefusalReason.INTERNAL, "internal member error")));
         }
     }
 

@@ -171,7 +171,7 @@ final class AnswerWriter {
      */
     private void send(WatchEvent event) {
         if (event.type() == WatchEventType.RESYNC) {
-            cutOff("this member was brought up to date by a snapshot, and can't say what its watches have missed");
+            cutOff("this member caught up from a snapshot, and cannot tell which events the watches missed");
         } else {
             writer.write(new ReplyHeader(EVENT_XID, event.zxid(), ErrorCodes.OK), List.of(WatchMapping.toJute(event)));
         }

@@ -66,8 +66,8 @@ final class Frames {
         if (length < 0 || (length > bytesMax && !(mayBeReads && opCode() == OpCode.MULTI_READ))) {
             throw new MalformedException(
                     length == HTTP_2
-                            ? "it speaks gRPC: this is the port for clients of ZooKeeper"
-                            : "a frame of " + length + " bytes, allowed are " + bytesMax);
+                            ? "it uses gRPC, but this port is for ZooKeeper clients"
+                            : "a frame has " + length + " bytes; the limit is " + bytesMax);
         }
         if (!hasRoom(length) || bytes.readableBytes() < Integer.BYTES + length) {
             bytes.discardSomeReadBytes();

@@ -141,7 +141,7 @@ final class Reconfiguration {
         if (!all.isEmpty()
                 && !(list(request.getJoiningServers()).isEmpty()
                         && list(request.getLeavingServers()).isEmpty())) {
-            throw new RefusedException(Refusal.badArguments("give either all servers, or those that join and leave"));
+            throw new RefusedException(Refusal.badArguments("give either all servers, or joining and leaving servers"));
         }
         List<String> joining = all.isEmpty() ? list(request.getJoiningServers()) : all;
         List<MemberChange> changes = new ArrayList<>();
@@ -161,7 +161,7 @@ final class Reconfiguration {
         List<Integer> leaving = new ArrayList<>();
         for (String number : list(request.getLeavingServers())) {
             if (!number.matches("\\d{1,9}")) {
-                throw new RefusedException(Refusal.badArguments("'" + number + "' is not the number of a server"));
+                throw new RefusedException(Refusal.badArguments("'" + number + "' is not a server id"));
             }
             leaving.add(Integer.valueOf(number));
         }
@@ -195,10 +195,10 @@ final class Reconfiguration {
             }
             boolean isListener = members.listeners().contains(member);
             if (!hasAddress || !hasNumber || !member.peerAddress().endsWith(":" + parts.group(4))) {
-                throw unchangeable(member, "another number or address");
+                throw unchangeable(member, "another id or address");
             }
             if (!asVoter && !isListener) {
-                throw unchangeable(member, "the part of an observer");
+                throw unchangeable(member, "the observer role");
             }
             return asVoter && isListener ? new MemberChange.Promote(member.id()) : null;
         }

@@ -245,7 +245,7 @@ final class RequestIntake {
         return checked.weight() <= bytesMax
                 ? checked
                 : stream.check(
-                        new Request.Malformed(Refusal.tooLarge("the multi of reads", checked.weight(), bytesMax)));
+                        new Request.Malformed(Refusal.tooLarge("the read-only multi", checked.weight(), bytesMax)));
     }
 
     private void authenticate(int xid, AuthPacket packet, int bytes) {

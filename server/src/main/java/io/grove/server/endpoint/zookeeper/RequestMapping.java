@@ -134,7 +134,7 @@ final class RequestMapping {
         ExistsRequest body = read(in, new ExistsRequest());
         int filter = opCode == OpCode.FILTERED_LIST ? in.readByte("filter") : 0;
         if (filter < 0 || filter >= FILTERS.size()) {
-            throw new RefusedException(Refusal.badArguments("there is no filter " + filter + " of children"));
+            throw new RefusedException(Refusal.badArguments("unknown child filter " + filter));
         }
         ZnodePath path = Texts.path(body.getPath());
         Query query = switch (opCode) {
@@ -152,7 +152,7 @@ final class RequestMapping {
         for (MultiHeader next = read(in, new MultiHeader()); !next.getDone(); next = read(in, new MultiHeader())) {
             OpCode opCode = OpCode.of(next.getType());
             if (opCode == null || !(isOfKeeper ? READS_OF_KEEPER : READS_OF_ZOOKEEPER).contains(opCode)) {
-                throw new MalformedException("a multi of reads with an operation " + next.getType());
+                throw new MalformedException("a read-only multi contains the operation " + next.getType());
             }
             queries.add(lookup(opCode, in).query());
             if (isOfKeeper) {

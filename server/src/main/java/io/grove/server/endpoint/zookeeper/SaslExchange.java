@@ -59,9 +59,9 @@ final class SaslExchange {
         Negotiation current = isFirst ? endpoint.sasl().negotiate() : negotiation;
         negotiation = current;
         if (current == null) {
-            refuse(xid, origin, failure("it wants SASL, but this member has no sasl.jaas.file"));
+            refuse(xid, origin, failure("it requests SASL, but this member has no sasl.jaas.file"));
         } else if (token.length > Negotiation.TOKEN_BYTES_MAX) {
-            refuse(xid, origin, failure("its token of SASL has more than " + Negotiation.TOKEN_BYTES_MAX + " bytes"));
+            refuse(xid, origin, failure("its SASL token has more than " + Negotiation.TOKEN_BYTES_MAX + " bytes"));
         } else if (isFirst) {
             // Not at the end: after the last token of Kerberos, the Java client does not notice a refusal.
             Consumer<Proof> evaluate = allowed -> evaluate(xid, current, token, origin, proven);

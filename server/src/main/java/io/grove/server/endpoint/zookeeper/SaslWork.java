@@ -34,7 +34,7 @@ final class SaslWork implements AutoCloseable {
     CompletableFuture<Negotiation.Step> evaluate(Negotiation negotiation, byte[] token) {
         int bytes = TASK_BYTES + token.length;
         if (!room.tryAcquire(bytes)) {
-            return CompletableFuture.failedFuture(new RejectedExecutionException("too many tokens of SASL wait"));
+            return CompletableFuture.failedFuture(new RejectedExecutionException("too many SASL tokens are queued"));
         }
         return CompletableFuture.supplyAsync(() -> negotiation.take(token), threads)
                 .whenComplete((step, failure) -> room.release(bytes));

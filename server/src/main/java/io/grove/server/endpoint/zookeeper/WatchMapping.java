@@ -82,7 +82,7 @@ final class WatchMapping {
         return switch (mode) {
             case 0 -> WatchMode.PERSISTENT;
             case 1 -> WatchMode.PERSISTENT_RECURSIVE;
-            default -> throw new RefusedException(Refusal.badArguments("there is no mode " + mode + " of watches"));
+            default -> throw new RefusedException(Refusal.badArguments("unknown watch mode " + mode));
         };
     }
 
@@ -99,7 +99,7 @@ final class WatchMapping {
             case 3 -> Set.of();
             case 4 -> Set.of(WatchMode.PERSISTENT);
             case 5 -> Set.of(WatchMode.PERSISTENT_RECURSIVE);
-            default -> throw new RefusedException(Refusal.badArguments("there is no type " + type + " of watches"));
+            default -> throw new RefusedException(Refusal.badArguments("unknown watch type " + type));
         };
     }
 

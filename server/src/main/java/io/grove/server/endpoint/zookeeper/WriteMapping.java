@@ -161,12 +161,12 @@ final class WriteMapping {
             long ttlMs)
             throws RefusedException {
         if (flags < 0 || flags >= MODES.size()) {
-            throw new RefusedException(Refusal.badArguments("flags " + flags + " stand for no kind of znode"));
+            throw new RefusedException(Refusal.badArguments("flags " + flags + " are not a valid create mode"));
         }
         CreateMode mode = MODES.get(flags);
         if (mode.hasTtl() ? !Ttl.isValid(ttlMs) : ttlMs > NO_TTL) {
             throw new RefusedException(
-                    Refusal.badArguments("the time to live is " + ttlMs + " ms; allowed are 1 to " + Ttl.MAX_MS));
+                    Refusal.badArguments("the TTL is " + ttlMs + " ms; it must be 1 to " + Ttl.MAX_MS));
         }
         return new Command.Create(
                 Texts.orEmpty(path),

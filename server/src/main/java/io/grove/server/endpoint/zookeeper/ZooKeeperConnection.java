@@ -120,7 +120,7 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
                 .schedule(
                         () -> {
                             if (!isHandshakeRead) {
-                                refuse("it has said nothing for " + HANDSHAKE_MS + " ms");
+                                refuse("it has sent nothing for " + HANDSHAKE_MS + " ms");
                             }
                         },
                         HANDSHAKE_MS,
@@ -261,7 +261,7 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
             times.handshakeStarted(Operation.ATTACH_SESSION);
             stream.attach(session, seenZxid);
         } else if (handshake.isAheadOf(endpoint.services().core().state())) {
-            refuse("it has seen zxid " + seenZxid + ", which this member has not");
+            refuse("it has seen zxid " + seenZxid + ", which this member has not reached");
         } else {
             times.handshakeStarted(Operation.OPEN_SESSION);
             stream.open(new OpenSessionParams(
@@ -296,11 +296,11 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
             return false;
         }
         if (handshake.isAheadOf(endpoint.services().core().state())) {
-            refuse("it has seen zxid " + handshake.request().getLastZxidSeen() + ", which this member has not");
+            refuse("it has seen zxid " + handshake.request().getLastZxidSeen() + ", which this member has not reached");
             return true;
         }
         if (!admission.admits(((InetSocketAddress) channel.remoteAddress()).getHostString())) {
-            refuse("this member has no leader, and serves reads only to a client that comes back");
+            refuse("this member has no leader, and serves reads only to a reconnecting client");
             return true;
         }
         stream.disconnected();

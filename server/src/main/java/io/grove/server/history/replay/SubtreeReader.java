@@ -63,7 +63,7 @@ public final class SubtreeReader {
                 hasMore = reader.part();
             }
         } catch (EOFException e) {
-            throw new FormatException("the history is cut off", e);
+            throw new FormatException("the history is truncated", e);
         } catch (IllegalArgumentException | IllegalStateException e) {
             throw new FormatException("the parts of the history contradict each other: " + e.getMessage(), e);
         }

@@ -51,8 +51,9 @@ public final class TenantReplay implements Replay.Listener {
     /** The owner may not read a znode of the subtrees. */
     public static final class UnlistedException extends RuntimeException {
         UnlistedException(ZnodePath path) {
-            super("the list of " + path + " does not let the caller read it and its list, then or now: ask for a path"
-                    + " without it, or ask a user with the duty BACKUP");
+            super("the past or current ACL of " + path
+                    + " does not let the caller read the znode and its ACL: request a path that excludes it,"
+                    + " or ask a user with the duty BACKUP");
         }
     }
 

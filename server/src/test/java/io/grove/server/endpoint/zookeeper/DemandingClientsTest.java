@@ -214,7 +214,7 @@ final class DemandingClientsTest {
                     .singleElement()
                     .satisfies(event -> assertThat(event.getFormattedMessage())
                             .startsWith("event=zookeeper_client_cut_off client=/127.0.0.1:")
-                            .contains("does not exist any more"));
+                            .contains("no longer exists"));
         } finally {
             logger.detachAppender(log);
             logger.setAdditive(true);

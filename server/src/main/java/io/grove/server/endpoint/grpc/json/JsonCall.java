@@ -115,7 +115,7 @@ final class JsonCall<T, R> extends ServerCall<T, R> {
 
     private void fail(RuntimeException defect) {
         LOG.error("event=defect call={}", method.getFullMethodName(), defect);
-        refuse(Status.INTERNAL.withDescription("a defect of the member"), "INTERNAL");
+        refuse(Status.INTERNAL.withDescription("internal member error"), "INTERNAL");
     }
 
     private void refuse(Status status, String reason) {

@@ -170,18 +170,18 @@ public final class JsonCalls implements HttpService {
         }
         ServerMethodDefinition<?, ?> method = methods.get(question.call());
         if (method == null) {
-            String message = "there is no method '" + question.call() + "'; one is 'grove.v1.TreeService/Get'";
+            String message = "there is no method '" + question.call() + "'; an example is 'grove.v1.TreeService/Get'";
             return Optional.of(error(question, 404, Code.UNIMPLEMENTED, message));
         }
         if (Origins.isAsking(question)) {
             return Optional.of(new HttpAnswer(204, guard.origins().headers(question), ByteString.EMPTY));
         }
         if (!question.method().equals("POST")) {
-            String message = "a call is a POST, not " + question.method();
+            String message = "a call must use POST, not " + question.method();
             return Optional.of(error(question, 405, Code.UNIMPLEMENTED, message).with("allow", "POST"));
         }
         if (method.getMethodDescriptor().getType() != MethodType.UNARY) {
-            String message = question.call() + " is a stream, which needs a client with gRPC";
+            String message = question.call() + " is a streaming method, which needs a gRPC client";
             return Optional.of(error(question, 501, Code.UNIMPLEMENTED, message));
         }
         return refusalOfContent(question);
@@ -231,7 +231,7 @@ public final class JsonCalls implements HttpService {
     }
 
     HttpAnswer timeIsOver(HttpQuestion question) {
-        String message = "the time of " + TIMEOUT + " is over; a write may or may not be applied";
+        String message = TIMEOUT + " has expired; a write may or may not be applied";
         return refused(question, 504, Code.DEADLINE_EXCEEDED, "OUTCOME_UNKNOWN", message);
     }
 
@@ -255,7 +255,7 @@ public final class JsonCalls implements HttpService {
                 question,
                 408,
                 Code.INVALID_ARGUMENT,
-                "the body was not complete within " + limits.bodyMs() + " ms; nothing was done");
+                "the request body did not arrive within " + limits.bodyMs() + " ms; nothing was done");
     }
 
     private HttpAnswer error(HttpQuestion question, int status, Code code, String message) {

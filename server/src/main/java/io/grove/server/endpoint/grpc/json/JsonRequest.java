@@ -64,7 +64,7 @@ final class JsonRequest {
     /** The binary form of the message of this type. Takes time in proportion to the size; any thread may call it. */
     static ByteString toBinary(ByteString json, Descriptor type) throws InvalidException {
         if (json.isEmpty()) {
-            throw invalid("it is empty; the least is {}");
+            throw invalid("it is empty; send at least {}");
         }
         if (!json.isValidUtf8()) {
             throw invalid("not in UTF-8");
@@ -101,7 +101,7 @@ final class JsonRequest {
             }
             OneofDescriptor choice = field.getRealContainingOneof();
             if (choice != null && !isFirst(chosen, choice.getIndex())) {
-                throw fault("is a second choice for '" + choice.getName() + "'");
+                throw fault("is a second field of the oneof '" + choice.getName() + "'");
             }
             if (field.isMapField()) {
                 map(field, message.out);
@@ -228,7 +228,7 @@ final class JsonRequest {
         } catch (NumberFormatException | ArithmeticException e) {
             // The same fault as that of a number that is too long.
         }
-        throw fault("is not an integer of " + bits + " bits");
+        throw fault("is not a " + bits + "-bit integer");
     }
 
     /** A number, with or without quotes. */
@@ -246,7 +246,7 @@ final class JsonRequest {
         for (int i = 0; i < text.length(); ) {
             int point = text.codePointAt(i);
             if (point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE) {
-                throw fault("has half of a surrogate pair");
+                throw fault("has an unpaired surrogate");
             }
             i += Character.charCount(point);
         }

@@ -83,7 +83,7 @@ public final class AccessMapping {
 
     private static ReadOptions options(io.grove.api.v1.ReadOptions read) {
         if (read.hasAtZxid()) {
-            throw RefusedException.badArguments("at_zxid is not allowed: only the present policy applies");
+            throw RefusedException.badArguments("at_zxid is not allowed: only the current policy applies");
         }
         return ReadMapping.UNARY.options(read);
     }
@@ -92,7 +92,7 @@ public final class AccessMapping {
     public static @Nullable Caller other(List<io.grove.api.v1.Identity> messages) {
         if (messages.size() > IDENTITIES_MAX) {
             throw new RefusedException(
-                    Reply.Refusal.tooLarge("the question", messages.size(), IDENTITIES_MAX, "identities"));
+                    Reply.Refusal.tooLarge("the request", messages.size(), IDENTITIES_MAX, "identities"));
         }
         List<Identity> identities =
                 messages.stream().map(AccessMapping::identity).toList();
@@ -201,7 +201,7 @@ public final class AccessMapping {
         return Arrays.stream(Duty.values())
                 .filter(known -> toProto(known) == duty)
                 .findFirst()
-                .orElseThrow(() -> RefusedException.badArguments("a duty is not one that this member knows"));
+                .orElseThrow(() -> RefusedException.badArguments("a duty is unknown to this member"));
     }
 
     private static io.grove.api.v1.Duty toProto(Duty duty) {

@@ -60,7 +60,7 @@ final class AclMapping {
             case PERMISSION_DELETE -> io.grove.tree.Permission.DELETE;
             case PERMISSION_ADMIN -> io.grove.tree.Permission.ADMIN;
             case PERMISSION_UNSPECIFIED, UNRECOGNIZED ->
-                throw RefusedException.badArguments("a permission is not one that this member knows");
+                throw RefusedException.badArguments("a permission is unknown to this member");
         };
     }
 

@@ -41,7 +41,7 @@ public final class AuditMapping {
                 request.getAfterToken(),
                 request.getAsOwner() ? Visibility.ofOwners(state, request.getTenantsList()) : Visibility.WHOLE);
         if (!query.hasGoodTokens()) {
-            throw RefusedException.badArguments("page_token or after_token is not one that a member has answered");
+            throw RefusedException.badArguments("page_token or after_token was not issued by a member");
         }
         return query;
     }

@@ -50,7 +50,7 @@ final class QueryMapping {
             case CHILD_FILTER_UNSPECIFIED, CHILD_FILTER_ALL -> ChildFilter.ALL;
             case CHILD_FILTER_PERSISTENT -> ChildFilter.PERSISTENT;
             case CHILD_FILTER_EPHEMERAL -> ChildFilter.EPHEMERAL;
-            case UNRECOGNIZED -> throw RefusedException.badArguments("filter is not one that this member knows");
+            case UNRECOGNIZED -> throw RefusedException.badArguments("filter is unknown to this member");
         };
     }
 
@@ -58,7 +58,7 @@ final class QueryMapping {
         return switch (order) {
             case CHILD_ORDER_UNSPECIFIED, CHILD_ORDER_ASCENDING -> ChildOrder.ASCENDING;
             case CHILD_ORDER_DESCENDING -> ChildOrder.DESCENDING;
-            case UNRECOGNIZED -> throw RefusedException.badArguments("order is not one that this member knows");
+            case UNRECOGNIZED -> throw RefusedException.badArguments("order is unknown to this member");
         };
     }
 

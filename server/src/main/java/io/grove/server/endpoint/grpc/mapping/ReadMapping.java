@@ -66,7 +66,7 @@ public enum ReadMapping {
                 this == UNARY && request.hasOwner() ? FieldMapping.credential(true, request.getOwner()) : null;
         Query.ListEphemerals query = QueryMapping.listEphemerals(request);
         if (owner != null && !query.session().isNone() && !query.session().equals(owner.sessionId())) {
-            throw RefusedException.badArguments("session_id is not the session of owner");
+            throw RefusedException.badArguments("session_id does not match the owner's session");
         }
         return new Request.Read(query, options(request.getRead(), query.page()), 0, owner);
     }
@@ -118,7 +118,7 @@ public enum ReadMapping {
             case CONSISTENCY_SESSION -> Consistency.SESSION;
             case CONSISTENCY_LINEARIZABLE -> Consistency.LINEARIZABLE;
             case CONSISTENCY_STALE -> Consistency.STALE;
-            case UNRECOGNIZED -> throw RefusedException.badArguments("consistency is not one that this member knows");
+            case UNRECOGNIZED -> throw RefusedException.badArguments("consistency is unknown to this member");
         };
         return read.hasAtZxid()
                 ? ReadOptions.at(FieldMapping.notNegative("at_zxid", read.getAtZxid()))

@@ -34,8 +34,7 @@ public final class RefusedException extends RuntimeException {
     }
 
     static RefusedException unknownOperation() {
-        return new RefusedException(
-                Refusal.of(RefusalReason.UNIMPLEMENTED, "the operation is not one that this member knows"));
+        return new RefusedException(Refusal.of(RefusalReason.UNIMPLEMENTED, "the operation is unknown to this member"));
     }
 
     public Refusal refusal() {

@@ -56,7 +56,7 @@ public final class WatchMapping {
                                         ? Set.of()
                                         : Set.of(mode(request.getOfPath().getMode())));
                     case ALL -> new WatchSelection.All();
-                    case WHICH_NOT_SET -> throw RefusedException.badArguments("which watches is missing");
+                    case WHICH_NOT_SET -> throw RefusedException.badArguments("no watches are specified");
                 });
     }
 
@@ -68,7 +68,7 @@ public final class WatchMapping {
             case WATCH_MODE_PERSISTENT -> WatchMode.PERSISTENT;
             case WATCH_MODE_PERSISTENT_RECURSIVE -> WatchMode.PERSISTENT_RECURSIVE;
             case WATCH_MODE_UNSPECIFIED -> throw RefusedException.badArguments("mode is missing");
-            case UNRECOGNIZED -> throw RefusedException.badArguments("mode is not one that this member knows");
+            case UNRECOGNIZED -> throw RefusedException.badArguments("mode is unknown to this member");
         };
     }
 
@@ -94,7 +94,7 @@ public final class WatchMapping {
             case EVENT_TYPE_NODE_CHILDREN_CHANGED -> WatchEventType.NODE_CHILDREN_CHANGED;
             case EVENT_TYPE_RESYNC -> WatchEventType.RESYNC;
             case EVENT_TYPE_NODE_TURN, EVENT_TYPE_UNSPECIFIED, UNRECOGNIZED ->
-                throw RefusedException.badArguments("a type of the filter is not one that this member knows");
+                throw RefusedException.badArguments("a type of the filter is unknown to this member");
         };
     }
 
@@ -116,7 +116,7 @@ public final class WatchMapping {
         long intervalMs = seconds * 1_000 + interval.getNanos() / 1_000_000;
         if (intervalMs < PROGRESS_INTERVAL_MIN_MS) {
             throw RefusedException.badArguments(
-                    "progress_interval is below the least of " + PROGRESS_INTERVAL_MIN_MS + " ms");
+                    "progress_interval is below the minimum of " + PROGRESS_INTERVAL_MIN_MS + " ms");
         }
         return Math.min(intervalMs, byDefaultMs);
     }

@@ -65,10 +65,10 @@ final class WriteMapping {
 
     private static Request.TurnWatch turn(Command.Create command, TurnWatch asked) {
         if (!command.mode().isSequential()) {
-            throw RefusedException.badArguments("only a sequential znode has a turn");
+            throw RefusedException.badArguments("turn is allowed only for a sequential znode");
         }
         if (asked.getPlaces() < 0 || asked.getPlaces() > PLACES_MAX) {
-            throw RefusedException.badArguments("places is " + asked.getPlaces() + ", and may be 0 to " + PLACES_MAX);
+            throw RefusedException.badArguments("places is " + asked.getPlaces() + ", but must be 0 to " + PLACES_MAX);
         }
         int slash = command.path().lastIndexOf('/');
         ZnodePath queue = new ZnodePath(slash == 0 ? "/" : command.path().substring(0, slash));
@@ -193,8 +193,8 @@ final class WriteMapping {
                 ? FieldMapping.sequentialPath(request.getPath())
                 : FieldMapping.path(request.getPath()).value();
         if (mode.hasTtl() ? !Ttl.isValid(request.getTtlMs()) : request.getTtlMs() != 0) {
-            throw RefusedException.badArguments("ttl_ms is " + request.getTtlMs() + "; with the TTL modes it is 1 to "
-                    + Ttl.MAX_MS + ", and with the others 0");
+            throw RefusedException.badArguments("ttl_ms is " + request.getTtlMs() + "; it must be 1 to " + Ttl.MAX_MS
+                    + " with the TTL modes, and 0 with the others");
         }
         IfExists ifExists = ifExists(request.getIfExists());
         if (mode.isSequential() && ifExists != IfExists.FAIL) {
@@ -234,7 +234,7 @@ final class WriteMapping {
         int limit = request.getLimit();
         if (limit < 0 || limit > RequestPipeline.DELETE_TREE_MAX) {
             throw RefusedException.badArguments(
-                    "limit is " + limit + ", and may be 0 to " + RequestPipeline.DELETE_TREE_MAX);
+                    "limit is " + limit + ", but must be 0 to " + RequestPipeline.DELETE_TREE_MAX);
         }
         return new Command.DeleteTree(
                 FieldMapping.path(request.getPath()),
@@ -274,7 +274,7 @@ final class WriteMapping {
             case CREATE_MODE_CONTAINER -> CreateMode.CONTAINER;
             case CREATE_MODE_TTL -> CreateMode.TTL;
             case CREATE_MODE_TTL_SEQUENTIAL -> CreateMode.TTL_SEQUENTIAL;
-            case UNRECOGNIZED -> throw RefusedException.badArguments("mode is not one that this member knows");
+            case UNRECOGNIZED -> throw RefusedException.badArguments("mode is unknown to this member");
         };
     }
 
@@ -283,7 +283,7 @@ final class WriteMapping {
             case IF_EXISTS_UNSPECIFIED, IF_EXISTS_FAIL -> IfExists.FAIL;
             case IF_EXISTS_KEEP -> IfExists.KEEP;
             case IF_EXISTS_SET_DATA -> IfExists.SET_DATA;
-            case UNRECOGNIZED -> throw RefusedException.badArguments("if_exists is not one that this member knows");
+            case UNRECOGNIZED -> throw RefusedException.badArguments("if_exists is unknown to this member");
         };
     }
 
@@ -292,8 +292,7 @@ final class WriteMapping {
             case CREATE_PARENTS_UNSPECIFIED, CREATE_PARENTS_NO -> CreateParents.NO;
             case CREATE_PARENTS_PERSISTENT -> CreateParents.PERSISTENT;
             case CREATE_PARENTS_CONTAINER -> CreateParents.CONTAINER;
-            case UNRECOGNIZED ->
-                throw RefusedException.badArguments("create_parents is not one that this member knows");
+            case UNRECOGNIZED -> throw RefusedException.badArguments("create_parents is unknown to this member");
         };
     }
 

@@ -76,21 +76,21 @@ class JsonRequestTest {
             Get         | null                             | $ is not an object
             Get         | {"path":["/"]}                   | $.path is not a string
             Get         | {"path":5}                       | $.path is not a string
-            Get         | {"path":"/n\\ud800"}             | $.path has half of a surrogate pair
+            Get         | {"path":"/n\\ud800"}             | $.path has an unpaired surrogate
             Get         | {"path":"/a","path":"/b"}        | $.path is given twice
             Get         | {"watchId":1,"watch_id":1}       | $.watch_id is given twice
             Get         | {"pth":"/"}                      | $.pth is not a field of grove.v1.GetRequest
-            Get         | {"watchId":1.5}                  | $.watchId is not an integer of 64 bits
-            Get         | {"watchId":1e999999999}          | $.watchId is not an integer of 64 bits
+            Get         | {"watchId":1.5}                  | $.watchId is not a 64-bit integer
+            Get         | {"watchId":1e999999999}          | $.watchId is not a 64-bit integer
             Get         | {"read":{"consistency":"STALE"}} | $.read.consistency is not a value of grove.v1.Consistency
-            DeleteTree  | {"limit":2147483648}             | $.limit is not an integer of 32 bits
+            DeleteTree  | {"limit":2147483648}             | $.limit is not a 32-bit integer
             Set         | {"data":"a b"}                   | $.data is not a string in Base64
             Commit      | {"operations":{}}                | $.operations is not a list
             Commit      | {"operations":[{},null]}         | $.operations[1] is not an object
-            Commit      | {"operations":[{"get":{},"set":{}}]} | $.operations[0].set is a second choice
+            Commit      | {"operations":[{"get":{},"set":{}}]} | $.operations[0].set is a second field of the oneof
             OpenSession | {"timeout":"5"}                  | $.timeout is not a duration
             OpenSession | {"labels":{"a":"1","a":"2"}}     | $.labels.a is given twice
-            OpenSession | {"labels":{"\\udc00":"1"}}       | has half of a surrogate pair
+            OpenSession | {"labels":{"\\udc00":"1"}}       | has an unpaired surrogate
             """)
     void faultsAreNamedWithTheirPlace(String name, String json, String message) {
         Refusal refusal = refusal(name, json);
