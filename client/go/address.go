@@ -54,7 +54,7 @@ func (a *address) dial(ctx context.Context, resolve lookup) (net.Conn, error) {
 	}
 	slices.SortFunc(ips, netip.Addr.Compare)
 	a.hosts = max(1, len(ips))
-	err = errors.New("the name has no address")
+	err = errors.New("the host name resolves to no address")
 	for tried := 0; tried < len(ips) && ctx.Err() == nil; tried++ {
 		a.turn++
 		var socket net.Conn

@@ -68,11 +68,11 @@ func (c claim) asTrial() claim {
 // prefix returns the name of its znode without the number, or why the claim is not valid.
 func (c claim) prefix() (string, error) {
 	if c.kind == semaphoreKind && (c.permits < 1 || c.permits > permitsMax) {
-		return "", failure(ErrBadArguments, "a semaphore has 1 to %d permits, not %d", permitsMax, c.permits)
+		return "", failure(ErrBadArguments, "a semaphore must have 1 to %d permits, not %d", permitsMax, c.permits)
 	}
 	prefix, isKnown := prefixes[c.kind][c.naming]
 	if !isKnown {
-		return "", failure(ErrBadArguments, "%d is no naming", c.naming)
+		return "", failure(ErrBadArguments, "%d is not a valid naming", c.naming)
 	}
 	return prefix, nil
 }
@@ -94,5 +94,5 @@ func (c claim) conflict(other claim, path string) error {
 		}
 		theirs, own = fmt.Sprintf("%s with %d permits", theirs, other.permits), fmt.Sprintf("one with %d", c.permits)
 	}
-	return refusedPath(path, "%s is in use as %s, and cannot be used as %s too", path, theirs, own)
+	return refusedPath(path, "%s is in use as %s, and cannot also be %s", path, theirs, own)
 }

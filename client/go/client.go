@@ -56,7 +56,7 @@ func Open(ctx context.Context, config Config) (*Client, error) {
 		c.session.mu.Unlock()
 		c.session.cancel()
 		<-c.session.done
-		return nil, &Error{Reason: problem.Reason, Message: "no session in time: " + problem.Message, cause: ctx.Err()}
+		return nil, &Error{Reason: problem.Reason, Message: "could not open a session in time: " + problem.Message, cause: ctx.Err()}
 	}
 }
 
@@ -143,7 +143,7 @@ func (c *Client) start(ctx context.Context, p *pending) error {
 		select {
 		case c.room <- struct{}{}:
 		case <-ctx.Done():
-			overloaded := failure(ErrOverloaded, "%d requests wait for their answers", waitingMax)
+			overloaded := failure(ErrOverloaded, "too many pending requests: %d", waitingMax)
 			overloaded.cause = ctx.Err()
 			return overloaded
 		}

@@ -91,7 +91,7 @@ func TLSFiles(authorities, certificate, key string) func() (*tls.Config, error) 
 // complete fills in the defaults and the root, and returns the addresses of the members.
 func (c *Config) complete() ([]string, error) {
 	if c.SessionTimeout < 0 || c.RequestTimeout < 0 {
-		return nil, failure(ErrBadArguments, "timeouts are not negative")
+		return nil, failure(ErrBadArguments, "timeouts must not be negative")
 	}
 	if c.SessionTimeout == 0 {
 		c.SessionTimeout = 10 * time.Second
@@ -127,7 +127,7 @@ func (c *Config) complete() ([]string, error) {
 			address = address[:slash]
 		}
 		if !isAddress(address) {
-			return nil, failure(ErrBadArguments, "%q is no address of a member, host:port", address)
+			return nil, failure(ErrBadArguments, "the address %q is not host:port", address)
 		}
 		if !slices.Contains(addresses, address) {
 			addresses = append(addresses, address)

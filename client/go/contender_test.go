@@ -66,7 +66,7 @@ func TestRecipesOfDifferentKindsRefuseOnePath(t *testing.T) {
 			} else {
 				_, err = client.CampaignAs(ctx, root, nil, naming)
 			}
-			want := fmt.Sprintf("%s is in use as %s, and cannot be used as %s too", root, trial.other, trial.own)
+			want := fmt.Sprintf("%s is in use as %s, and cannot also be %s", root, trial.other, trial.own)
 			equal(t, fails(t, err, grove.ErrBadArguments).Message, want)
 			equal(t, len(must(client.Children(ctx, root))(t)), len(earlier))
 		}

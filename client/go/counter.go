@@ -81,7 +81,7 @@ func (n *Counter) parse(data []byte) (int64, error) {
 	}
 	number, err := strconv.ParseInt(text, 10, 64)
 	if err != nil {
-		return 0, refusedPath(n.path, "the counter %s: %.40q is not a whole number of 64 bits", n.path, text)
+		return 0, refusedPath(n.path, "the counter %s: %.40q is not a 64-bit integer", n.path, text)
 	}
 	return number, nil
 }

@@ -25,7 +25,7 @@ func (c *Client) Keep(ctx context.Context, path string, data []byte, options ...
 		return Node{}, op.err
 	}
 	if create := op.request.GetCreate(); Mode(create.Mode) != Ephemeral || create.IfExists != 0 {
-		return Node{}, failure(ErrBadArguments, "a kept znode is new and ephemeral, and has no sequence number")
+		return Node{}, failure(ErrBadArguments, "a kept znode must be new, ephemeral and not sequential")
 	}
 	p := newPending(op.request)
 	p.isKept = true

@@ -84,7 +84,7 @@ type TTL time.Duration
 func (t TTL) create(request *grovev1.CreateRequest) error {
 	request.TtlMs = time.Duration(t).Milliseconds()
 	if request.TtlMs < 1 {
-		return failure(ErrBadArguments, "the time to live is %v, at least 1 ms is needed", time.Duration(t))
+		return failure(ErrBadArguments, "the TTL must be at least 1 ms, not %v", time.Duration(t))
 	}
 	return nil
 }
@@ -142,7 +142,7 @@ func (a ACL) message() (*grovev1.Acl, error) {
 		for _, letter := range entry.Permissions {
 			number := strings.IndexRune(permissions, letter) + 1
 			if number == 0 {
-				return nil, failure(ErrBadArguments, "%q is no permission; they are r, w, c, d and a", letter)
+				return nil, failure(ErrBadArguments, "%q is not a permission; use r, w, c, d and a", letter)
 			}
 			message.Permissions = append(message.Permissions, grovev1.Permission(number))
 		}

@@ -20,7 +20,7 @@ type Op struct {
 // errAlone returns why the operation cannot be a request of its own.
 func (op Op) errAlone() error {
 	if op.err == nil && op.request == nil {
-		return failure(ErrBadArguments, "only a commit can have this operation")
+		return failure(ErrBadArguments, "this operation is allowed only in a commit")
 	}
 	return op.err
 }
@@ -124,7 +124,7 @@ func OpCheckNotExists(path string) Op {
 func OpRequest(request *grovev1.Request) Op {
 	switch request.GetOperation().(type) {
 	case nil, *grovev1.Request_AddWatch, *grovev1.Request_RemoveWatch, *grovev1.Request_Authenticate:
-		return Op{err: failure(ErrBadArguments, "this is no request for an operation on znodes")}
+		return Op{err: failure(ErrBadArguments, "the request is not a znode operation")}
 	}
 	return Op{request: proto.CloneOf(request), isRaw: true} // It may be sent after the caller has changed it.
 }
@@ -158,7 +158,7 @@ func commitOf(ops []Op) (*grovev1.Request, error) {
 		case *grovev1.Request_ListChildren:
 			to.Operation = &grovev1.CommitOperation_ListChildren{ListChildren: from.ListChildren}
 		default:
-			return nil, failure(ErrBadArguments, "a commit cannot have the operation %d", i)
+			return nil, failure(ErrBadArguments, "operation %d is not allowed in a commit", i)
 		}
 		commit.Operations[i] = to
 	}

@@ -37,7 +37,7 @@ func (c *Client) contend(ctx context.Context, path string, claim claim) (*Held, 
 		case <-ctx.Done():
 		}
 	case ctx.Err() != nil:
-		return nil, late(ctx, "%s was not free in time: %v", at.queue, ctx.Err())
+		return nil, late(ctx, "%s was not acquired in time: %v", at.queue, ctx.Err())
 	case at.life.ctx.Err() != nil:
 		return nil, context.Cause(at.life.ctx)
 	}

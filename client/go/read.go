@@ -211,7 +211,7 @@ func (c *Client) BatchRead(ctx context.Context, ops []Op, options ...ReadOption)
 		case *grovev1.Request_ListChildren:
 			to.Operation = &grovev1.BatchReadOperation_ListChildren{ListChildren: from.ListChildren}
 		default:
-			return nil, failure(ErrBadArguments, "a batch cannot have the operation %d", i)
+			return nil, failure(ErrBadArguments, "operation %d is not allowed in a batch", i)
 		}
 		batch.Operations = append(batch.Operations, to)
 	}

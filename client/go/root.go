@@ -31,10 +31,10 @@ func (r root) with(named string) (root, error) {
 	case named == "":
 		return r, nil
 	case !validRoot.MatchString(named) || strings.Contains(named+"/", "/./") || strings.Contains(named+"/", "/../"):
-		return "", failure(ErrBadArguments, "the root %q is no valid path: each name follows a '/', is not empty, "+
-			"'.' or '..', and has only the characters that a path allows", named)
+		return "", failure(ErrBadArguments, "the root %q is not a valid path: it must start with '/', "+
+			"and have no empty name, '.', '..' or illegal character", named)
 	case r != "" && string(r) != named:
-		return "", failure(ErrBadArguments, "a client has one root, but %q and %q are given", r, named)
+		return "", failure(ErrBadArguments, "two different roots are given: %q and %q", r, named)
 	}
 	return root(named), nil
 }

@@ -24,11 +24,11 @@ func TestABadRootIsRefused(t *testing.T) {
 		_, err := grove.Open(ctx, grove.Config{Servers: servers, Root: root})
 		says(t, fails(t, err, grove.ErrBadArguments), cause)
 	}
-	refused(ensemble.Servers+"/x,"+ensemble.Servers+"/y", "", "one root")
-	refused(ensemble.Servers+"/x", "/y", "one root")
-	refused("/x", "", "no address")
+	refused(ensemble.Servers+"/x,"+ensemble.Servers+"/y", "", "two different roots")
+	refused(ensemble.Servers+"/x", "/y", "two different roots")
+	refused("/x", "", "is not host:port")
 	for _, root := range []string{"x", "//", "/x//y", "/x/..", "/./x", "/x\x00", "/🌳", "/\xff"} {
-		refused(ensemble.Servers, root, "no valid path")
+		refused(ensemble.Servers, root, "not a valid path")
 	}
 }
 

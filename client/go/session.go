@@ -147,7 +147,7 @@ func (s *session) run(ctx context.Context) {
 	defer renewing.Wait()
 	defer s.cancel()
 	if s.config.Token != nil {
-		unanswered := s.swapProblem(failure(ErrTimeout, "the source of the token has not answered yet"))
+		unanswered := s.swapProblem(failure(ErrTimeout, "the token source has not answered yet"))
 		token, problem := s.fetchToken(ctx)
 		if problem != nil {
 			s.mu.Lock()
@@ -211,7 +211,7 @@ func (s *session) endAfter(ctx context.Context, problem *Error) *Error {
 		if s.credential == nil {
 			return failure(ErrClosed, "the client is closed")
 		}
-		return failure(ErrTimeout, "the session was not closed and expires by itself: %s", s.problem.Message)
+		return failure(ErrTimeout, "the session could not be closed and will expire: %s", s.problem.Message)
 	case problem.Is(ErrAuthFailed):
 		return problem
 	case s.credential != nil:
@@ -351,7 +351,7 @@ func (s *session) attached(answer *grovev1.Opened, asked time.Time, isLocal bool
 		s.ready()
 	} else {
 		s.tokens.restart()
-		s.problem = failure(ErrTimeout, "the member has not answered the token yet")
+		s.problem = failure(ErrTimeout, "the member has not accepted the token yet")
 	}
 	return nil
 }

@@ -55,7 +55,7 @@ func (s *session) serve(ctx context.Context, member *address) *Error {
 	limit.Stop()
 	opened := frame.GetOpened()
 	if opened.GetTimeout().AsDuration() <= 0 {
-		return failure("INTERNAL", "member %s has sent a frame out of place", member.name)
+		return failure("INTERNAL", "member %s sent an unexpected frame", member.name)
 	}
 	if member.isLearned && opened.Header.GetCluster() != s.cluster {
 		return failure(ErrTimeout, "member %s belongs to the ensemble %q", member.name, opened.Header.GetCluster())
@@ -71,7 +71,7 @@ func (s *session) serve(ctx context.Context, member *address) *Error {
 	running.Go(func() { s.write(ctx, stream) })
 	running.Go(func() {
 		if s.awaitSilence(ctx) {
-			leave("is silent")
+			leave("is not responding")
 		}
 	})
 	defer func() {

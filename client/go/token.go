@@ -108,7 +108,7 @@ func (s *session) renewTokens(ctx context.Context, token string) {
 			case <-time.After(min(max(left/3, tokenDelayMin), tokenIntervalMax)):
 				failures = 0
 			case <-s.tokens.refused:
-				s.config.Logger.Warn("grove: token refused", "reason", s.lastProblem())
+				s.config.Logger.Warn("grove: token rejected", "reason", s.lastProblem())
 				left = 0
 			case <-ctx.Done():
 				return
@@ -151,7 +151,7 @@ func (s *session) fetchToken(ctx context.Context) (string, *Error) {
 func (s *session) askSupplier(ctx context.Context) (string, *Error) {
 	ctx, cancel := context.WithTimeout(ctx, supplierLimit)
 	defer cancel()
-	late := failure(ErrTimeout, "the source of the token has not answered within %v", supplierLimit)
+	late := failure(ErrTimeout, "the token source has not answered within %v", supplierLimit)
 	select {
 	case s.tokens.calls <- struct{}{}:
 	case <-ctx.Done():
@@ -174,13 +174,13 @@ func (s *session) askSupplier(ctx context.Context) (string, *Error) {
 	if errors.As(err, &known) && known.Is(ErrAuthFailed) {
 		return "", known
 	} else if err != nil {
-		problem := failure(ErrAuthFailed, "the supplier of the token has failed: %v", err)
+		problem := failure(ErrAuthFailed, "the token source failed: %v", err)
 		problem.cause = err
 		return "", problem
 	}
 	token = strings.TrimSpace(strings.TrimPrefix(token, "\ufeff"))
 	if len(token) > tokenBytesMax || !tokenForm.MatchString(token) {
-		return "", failure(ErrAuthFailed, "the supplier of the token has not returned a JWT")
+		return "", failure(ErrAuthFailed, "the token source did not return a JWT")
 	}
 	return token, nil
 }

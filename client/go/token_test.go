@@ -161,11 +161,11 @@ func (g *guarded) testRefusals(t *testing.T) {
 	}
 	refused(g.with(g.token("app", "other", time.Now().Add(time.Hour))), grove.ErrAuthFailed, "aud")
 	refused(g.with(g.token("app", "grove", time.Now().Add(-time.Hour))), grove.ErrTokenExpired, "expired")
-	refused(g.with("Bearer "+g.lasting("app")), grove.ErrAuthFailed, "not returned a JWT")
+	refused(g.with("Bearer "+g.lasting("app")), grove.ErrAuthFailed, "did not return a JWT")
 	refused(grove.Config{Servers: g.servers, Token: grove.TokenFile(filepath.Join(t.TempDir(), "none"))},
 		grove.ErrAuthFailed, "cannot be read")
 	failing := func(context.Context) (string, error) { return "", os.ErrPermission }
-	refused(grove.Config{Servers: g.servers, Token: failing}, os.ErrPermission, "supplier")
+	refused(grove.Config{Servers: g.servers, Token: failing}, os.ErrPermission, "token source")
 }
 
 func (g *guarded) testRenewal(t *testing.T) {

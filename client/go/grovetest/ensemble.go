@@ -95,7 +95,7 @@ func Launch(ctx context.Context, options Options) (*Ensemble, error) {
 	e.up.Stderr, e.up.WaitDelay = &complaints, time.Second
 	if err := e.start(ctx); err != nil {
 		err = errors.Join(err, e.Close())
-		return nil, fmt.Errorf("grovetest: %s up has started no ensemble: %w\n%s", launcher, err, &complaints)
+		return nil, fmt.Errorf("grovetest: %s up did not start an ensemble: %w\n%s", launcher, err, &complaints)
 	}
 	return e, nil
 }
@@ -112,7 +112,7 @@ func (e *Ensemble) start(ctx context.Context) error {
 	select {
 	case line := <-lines:
 		if len(line) == 0 {
-			return errors.New("it has ended")
+			return errors.New("it exited")
 		}
 		if err := json.Unmarshal(line, e); err != nil {
 			return err
@@ -122,7 +122,7 @@ func (e *Ensemble) start(ctx context.Context) error {
 	}
 	addresses := strings.Split(e.Servers, ",")
 	if len(addresses) != len(e.Members) {
-		return fmt.Errorf("it names %d members with the addresses %q", len(e.Members), e.Servers)
+		return fmt.Errorf("it reports %d members with the addresses %q", len(e.Members), e.Servers)
 	}
 	for i, address := range addresses {
 		e.Members[i].Address = address

@@ -39,7 +39,7 @@ func (e *Ensemble) Expire(t testing.TB, client *grove.Client) {
 			return
 		}
 	}
-	t.Fatal("grovetest: the client has not noticed the end of its session:", ctx.Err())
+	t.Fatal("grovetest: the client did not notice that its session expired:", ctx.Err())
 }
 
 // ExpireSession ends a session by its id, such as that of another process, and deletes its ephemerals. Like the other

@@ -71,4 +71,4 @@ def test_eventlet_is_refused(grove_servers: str) -> None:
         f"import eventlet; eventlet.monkey_patch(); import grove.sync; grove.sync.Client({grove_servers!r}).open()"
     )
     ran = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, timeout=TEST_LIMIT)
-    assert "does not work below eventlet: use gevent" in ran.stderr
+    assert "does not work with eventlet: use gevent" in ran.stderr

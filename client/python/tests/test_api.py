@@ -26,7 +26,7 @@ def test_creates_with_a_time_to_live_or_if_missing(grove_client: grove.sync.Clie
     assert grove_client.get("/a", at_zxid=before.stat.mzxid).data == b"1"
     with pytest.raises(grove.BadVersionError):
         grove_client.set("/a", b"4", mzxid=before.stat.mzxid)
-    with pytest.raises(ValueError, match="time to live"):
+    with pytest.raises(ValueError, match="TTL"):
         grove_client.create("/b", mode=CreateMode.TTL, ttl=float("nan"))
 
 

@@ -36,7 +36,7 @@ async def test_the_asyncio_client_of_the_parent_fails_at_once(grove_servers: str
     async with grove.Client(grove_servers) as client:
 
         def child() -> None:
-            with pytest.raises(grove.ClosedError, match="open another one in this process"):
+            with pytest.raises(grove.ClosedError, match="parent process: open a new one"):
                 asyncio.run(client.get("/"))
             asyncio.run(client.close())
 

@@ -20,11 +20,11 @@ def live_address(ensemble: Ensemble) -> str:
 @pytest.mark.parametrize(
     ("servers", "root", "cause"),
     [
-        ("a:1/x,b:1/y", None, "one root"),
-        ("a:1/x", "/y", "one root"),
-        ("a:1", "x", "no valid path"),
-        *((f"a:1{root}", None, "no valid path") for root in ("//", "/x//y", "/x/..", "/./x", "/x\0", "/🌳")),
-        ("/x", None, "no address"),
+        ("a:1/x,b:1/y", None, "two different roots"),
+        ("a:1/x", "/y", "two different roots"),
+        ("a:1", "x", "not a valid path"),
+        *((f"a:1{root}", None, "not a valid path") for root in ("//", "/x//y", "/x/..", "/./x", "/x\0", "/🌳")),
+        ("/x", None, "is not host:port"),
     ],
 )
 def test_refuses_a_bad_root(servers: str, root: str | None, cause: str) -> None:

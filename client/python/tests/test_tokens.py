@@ -83,7 +83,7 @@ async def test_open_fails_at_once_without_a_valid_token(guarded: Ensemble, tmp_p
     cases: list[tuple[dict[str, Any], type[grove.GroveError], str]] = [
         ({"token": lambda: sign("app", time.time() + 3600, "other")}, grove.AuthFailedError, "aud"),
         ({"token": lambda: sign("app", time.time() - 3600)}, grove.TokenExpiredError, "expired"),
-        ({"token": lambda: f"Bearer {lasting()}"}, grove.AuthFailedError, "not returned a JWT"),
+        ({"token": lambda: f"Bearer {lasting()}"}, grove.AuthFailedError, "did not return a JWT"),
         ({"token": lambda: 1 / 0}, grove.AuthFailedError, "ZeroDivisionError"),
         ({"token_file": tmp_path / "none"}, grove.AuthFailedError, "cannot be read"),
     ]

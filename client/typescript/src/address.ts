@@ -17,11 +17,11 @@ export function isAddress(text: string): boolean {
 export function addressesOf(addresses: readonly string[]): string[] {
   for (const address of addresses) {
     if (!isAddress(address)) {
-      throw refused(`${JSON.stringify(address)} is no address of a member, host:port`);
+      throw refused(`the address ${JSON.stringify(address)} is not host:port`);
     }
   }
   if (addresses.length === 0) {
-    throw refused("at least one address of a member is needed");
+    throw refused("no member address is given");
   }
   return [...new Set(addresses)];
 }

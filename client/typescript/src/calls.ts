@@ -309,7 +309,7 @@ export class Calls implements AsyncDisposable {
 
   async #write<R>({ request, result }: Operation<R>, options: CallOptions): Promise<R> {
     if (request.$case === "check" || request.$case === "checkNotExists") {
-      throw refused("a check is part of a commit");
+      throw refused("a check is allowed only in a commit");
     }
     return result((await this.#ask(request, options)).result);
   }

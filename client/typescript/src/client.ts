@@ -39,7 +39,7 @@ export class Client extends Calls {
     signal?.throwIfAborted();
     const connection = new Connection(settings);
     const late = (): Error =>
-      new RequestTimeoutError(`no session in time: ${connection.problem.message}`, "REQUEST_TIMEOUT");
+      new RequestTimeoutError(`could not open a session in time: ${connection.problem.message}`, "REQUEST_TIMEOUT");
     try {
       await waitFor(connection.opened, settings.requestTimeoutMs, late, signal);
     } catch (failure) {

@@ -80,7 +80,7 @@ export class Connection {
     this.opened.catch(() => undefined); // Nothing to report when no caller waits any longer.
     this.#task = this.#run().then(
       (end) => this.#finish(this.#refusal ?? end),
-      (defect: unknown) => this.#finish(new GroveError(`a defect of the client: ${String(defect)}`)),
+      (defect: unknown) => this.#finish(new GroveError(`internal error in the client: ${String(defect)}`)),
     );
   }
 
@@ -145,7 +145,7 @@ export class Connection {
   async #run(): Promise<GroveError> {
     if (this.#tokens) {
       const unanswered = this.#problem;
-      this.#problem = new RequestTimeoutError("the source of the token has not answered yet", "REQUEST_TIMEOUT");
+      this.#problem = new RequestTimeoutError("the token source has not answered yet", "REQUEST_TIMEOUT");
       await this.#tokens.fetch(this.#stopped.signal);
       if (this.#tokens.problem) {
         return this.#tokens.problem;
@@ -234,7 +234,7 @@ export class Connection {
     this.#wasServed = false;
     const stream = new Stream(address.text, this.settings.dialer.dial(address), this.settings.headers, {
       connected: () => {
-        stream.patience.limit(limits.open, "does not open the session");
+        stream.patience.limit(limits.open, "did not open the session in time");
         asked = now();
         stream.write(this.#firstFrame());
       },
@@ -244,7 +244,7 @@ export class Connection {
         } else if (frame.frame?.$case === "opened") {
           this.#attached(frame.frame.value, stream, asked);
         } else {
-          throw new GroveError(`member ${address.text} has sent a frame out of place`);
+          throw new GroveError(`member ${address.text} sent an unexpected frame`);
         }
       },
       drained: () => this.#wake(),
@@ -299,7 +299,7 @@ export class Connection {
     this.#followZone(answer.zoneAdvice);
     if (this.#tokens) {
       this.#tokens.restart();
-      this.#problem = new RequestTimeoutError("the member has not answered the token yet", "REQUEST_TIMEOUT");
+      this.#problem = new RequestTimeoutError("the member has not accepted the token yet", "REQUEST_TIMEOUT");
     } else {
       this.#ready();
     }

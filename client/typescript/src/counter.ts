@@ -61,7 +61,7 @@ export class Counter {
   #numberOf(data: Buffer | null): bigint {
     const match = NUMBER.exec(String(data ?? "").trim());
     if (!match) {
-      throw refused(`the data of the counter ${this.#path} is no number`, { path: this.#path });
+      throw refused(`the data of the counter ${this.#path} is not a number`, { path: this.#path });
     }
     return signed64(BigInt(match[1] ?? 0));
   }

@@ -28,15 +28,18 @@ export class Dialer {
 
   constructor(options: TlsOptions | undefined) {
     if ((options?.certificate === undefined) !== (options?.key === undefined)) {
-      throw refused("a client's certificate and its key are given together or not at all");
+      throw refused("a client certificate and its key must be given together");
     }
     this.#files = options ? [options.ca, options.certificate, options.key].map(copyOf) : [];
     try {
       this.#context = options && this.#read();
     } catch (failure) {
       const names = this.#files.flatMap((file) => (file ? [nameOf(file)] : []));
-      const text = `the files for TLS (${names.join(", ")}) cannot be used: ${String(failure)}`;
-      throw new TlsError(text.includes("mismatch") ? `the key is not the certificate's: ${text}` : text, "TLS_FAILED");
+      const text = `the TLS files (${names.join(", ")}) cannot be used: ${String(failure)}`;
+      throw new TlsError(
+        text.includes("mismatch") ? `the key does not match the certificate: ${text}` : text,
+        "TLS_FAILED",
+      );
     }
   }
 

@@ -83,7 +83,7 @@ export class Held implements AsyncDisposable {
     if (!this.#lost.signal.aborted) {
       this.#unguard();
       this.#turn.end();
-      this.#lost.abort(new NoNodeError(`the lock ${this.path} is not held any longer`, "NO_NODE"));
+      this.#lost.abort(new NoNodeError(`the lock ${this.path} is no longer held`, "NO_NODE"));
     }
     return removed;
   }

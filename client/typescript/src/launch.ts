@@ -38,7 +38,7 @@ export async function launch(launcher: string, options: readonly string[]): Prom
   const stop = async (): Promise<void> => {
     process.off("exit", kill);
     kill();
-    await waitFor(ended, STOP_LIMIT_MS, () => failure("has not ended"), undefined);
+    await waitFor(ended, STOP_LIMIT_MS, () => failure("did not exit"), undefined);
     rmSync(folder, { recursive: true, force: true });
   };
   const started = new Promise<string>((resolve, reject) => {

@@ -12,7 +12,7 @@ export class Listeners<T> {
   /** Returns the function that removes the listener. */
   add(listener: (value: T) => unknown): () => void {
     if (typeof listener !== "function") {
-      throw refused("a listener is a function");
+      throw refused("a listener must be a function");
     }
     const entry = { listener };
     this.#all.add(entry);

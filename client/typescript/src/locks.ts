@@ -50,7 +50,7 @@ export class Semaphore {
   /** @internal */
   constructor(client: Calls, path: string, permits: number) {
     if (!Number.isInteger(permits) || permits < 1 || permits > PERMITS_MAX) {
-      throw refused(`a semaphore has 1 to ${PERMITS_MAX} permits, not ${String(permits)}`);
+      throw refused(`a semaphore must have 1 to ${PERMITS_MAX} permits, not ${String(permits)}`);
     }
     this.#client = client;
     this.#path = parentOf(path);

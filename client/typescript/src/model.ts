@@ -202,7 +202,7 @@ export interface QuotaUsage {
 export function choice<T>(values: Readonly<Record<string, T>>, name: string, what: string): T {
   const value = Object.hasOwn(values, name) ? values[name] : undefined;
   if (value === undefined) {
-    throw refused(`${JSON.stringify(name)} is no ${what}; there are ${Object.keys(values).join(", ")}`);
+    throw refused(`${JSON.stringify(name)} is not a valid ${what}; use one of ${Object.keys(values).join(", ")}`);
   }
   return value;
 }
@@ -213,7 +213,7 @@ export function valueOf<A extends { readonly $case: string; readonly value: unkn
   kind: K,
 ): Extract<A, { $case: K }>["value"] {
   if (answer?.$case !== kind) {
-    throw new GroveError(`a member has answered ${String(answer?.$case)} to ${kind}`);
+    throw new GroveError(`a member sent an unexpected ${String(answer?.$case)} response to ${kind}`);
   }
   return answer.value;
 }
@@ -236,7 +236,7 @@ export function withJson<T extends object>(value: T): T {
 /** Converts a count, a size or a time; undefined stays. */
 export function int64(value: number | undefined): bigint | undefined {
   if (value !== undefined && !Number.isSafeInteger(value)) {
-    throw refused(`${String(value)} is no whole number`);
+    throw refused(`${String(value)} is not an integer`);
   }
   return value === undefined ? undefined : BigInt(value);
 }
@@ -245,7 +245,7 @@ export function int64(value: number | undefined): bigint | undefined {
 export function signed64(value: bigint | number): bigint {
   const whole = typeof value === "bigint" ? value : int64(value);
   if (whole === undefined || BigInt.asIntN(64, whole) !== whole) {
-    throw refused(`${String(value)} is no signed number of 64 bits`);
+    throw refused(`${String(value)} is not a signed 64-bit integer`);
   }
   return whole;
 }
@@ -269,7 +269,7 @@ export function millisecondsOf(duration: Duration | undefined): number {
 /** Checks that a text reaches the members unchanged. */
 export function text(value: string): string {
   if (typeof value !== "string" || !value.isWellFormed()) {
-    throw refused(`a text in Unicode is needed, not ${JSON.stringify(value)}`);
+    throw refused(`expected a well-formed Unicode string, not ${JSON.stringify(value)}`);
   }
   return value;
 }
@@ -288,7 +288,7 @@ export function bytes(data: Data | undefined): Buffer | undefined {
     return Buffer.from(text(data));
   }
   if (!types.isUint8Array(data)) {
-    throw refused("data is a Uint8Array, a string, or null");
+    throw refused("data must be a Uint8Array, a string, or null");
   }
   return Buffer.from(data);
 }
@@ -300,12 +300,12 @@ export function readOf({ consistency = "session", minZxid = 0n, atZxid }: ReadOp
 
 /** Converts the mode of a new znode. */
 export function modeOf(mode: CreateMode, hasTtl: boolean): Mode {
-  return hasTtl ? choice(MODES_WITH_TTL, mode, "mode with a time to live") : choice(MODES, mode, "mode");
+  return hasTtl ? choice(MODES_WITH_TTL, mode, "mode with a TTL") : choice(MODES, mode, "mode");
 }
 
 /** Converts what to do without a parent. */
 export function parentsOf(parents: CreateParents): Parents {
-  return choice(PARENTS, parents, "kind of parents");
+  return choice(PARENTS, parents, "value of parents");
 }
 
 /** Converts what to do when a new znode exists. */
@@ -336,7 +336,7 @@ export function aclEntriesOf(acl: Acl | undefined): AclEntry[] {
 /** Converts metadata of the protocol. */
 export function statOf(stat: StatMessage | undefined): Stat {
   if (!stat) {
-    throw new Error("a member has left out the metadata of a znode");
+    throw new Error("a member's response lacks the znode's stat");
   }
   return withJson({
     czxid: stat.czxid,

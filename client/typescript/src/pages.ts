@@ -87,7 +87,7 @@ export function scanPages(channel: Channel, path: string, options: ScanOptions):
 export function selectionOf(options: ListOptions): Partial<ListChildrenRequest> {
   const { after = "", before = "", descending = false, only = "all", withData = true } = options;
   const order = descending ? ChildOrder.CHILD_ORDER_DESCENDING : ChildOrder.CHILD_ORDER_ASCENDING;
-  const filter = choice(FILTERS, only, "kind of children");
+  const filter = choice(FILTERS, only, "value of only");
   return { after: text(after), before: text(before), order, filter, withStat: true, withData, read: readOf(options) };
 }
 

@@ -31,7 +31,7 @@ export class Patience {
 
   /** Gives the member up when nothing at all arrives for this time. */
   limitSilence(milliseconds: number): void {
-    this.#set(milliseconds, "is silent", true);
+    this.#set(milliseconds, "is not responding", true);
   }
 
   /** Removes the limit. */

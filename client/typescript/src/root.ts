@@ -21,13 +21,13 @@ export function splitRoot(servers: string | readonly string[], option = ""): { a
   const roots = [...new Set(named.map((root) => root.replace(/\/$/, "")))].filter(Boolean);
   for (const root of roots) {
     if (!PATH.test(root)) {
-      const rule = "each name follows a '/', is not empty, '.' or '..', and has only the characters that a path allows";
-      throw refused(`the root ${JSON.stringify(root)} is no valid path: ${rule}`);
+      const rule = "it must start with '/', and have no empty name, '.', '..' or illegal character";
+      throw refused(`the root ${JSON.stringify(root)} is not a valid path: ${rule}`);
     }
   }
   const [root = "", other] = roots;
   if (other !== undefined) {
-    throw refused(`a client has one root, but ${JSON.stringify(root)} and ${JSON.stringify(other)} are given`);
+    throw refused(`two different roots are given: ${JSON.stringify(root)} and ${JSON.stringify(other)}`);
   }
   return { addresses: entries.map((entry, index) => entry.slice(0, ends[index])), root };
 }

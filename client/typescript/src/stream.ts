@@ -92,7 +92,7 @@ export class Stream {
       const bytes = this.#unread.length === 1 ? (this.#unread[0] ?? chunk) : Buffer.concat(this.#unread);
       const end = PREFIX_BYTES + bytes.readUInt32BE(1);
       if (bytes[0] !== 0 || end > MESSAGE_BYTES_MAX) {
-        throw new GroveError(`member ${this.member} has sent something that is no message for this client`);
+        throw new GroveError(`member ${this.member} sent an invalid message`);
       }
       const isWhole = bytes.length >= end;
       this.#unread = [isWhole ? bytes.subarray(end) : bytes];

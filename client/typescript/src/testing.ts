@@ -44,7 +44,7 @@ class Fixture {
   constructor({ launcher = process.env["GROVE"] ?? "grove", settings = {}, after = afterTests }: FixtureOptions) {
     const options = Object.entries(settings).flatMap(([name, value]) => ["--set", `${name}=${value}`]);
     const stopped = (): never => {
-      throw new ClosedError("the member has ended with the tests that called useGrove", "CLOSED");
+      throw new ClosedError("the member was stopped after the tests that called useGrove", "CLOSED");
     };
     let isStopped = false;
     this.#start = () => (isStopped ? stopped() : (this.#member ??= launch(launcher, ["--members", "1", ...options])));
@@ -84,7 +84,8 @@ class Fixture {
     });
     try {
       await killSession(servers, session.sessionId);
-      const late = (): Error => new RequestTimeoutError("the client has not noticed its expiry", "REQUEST_TIMEOUT");
+      const late = (): Error =>
+        new RequestTimeoutError("the client did not notice that its session expired", "REQUEST_TIMEOUT");
       await waitFor(noticed, EXPIRY_LIMIT_MS, late, undefined);
     } finally {
       forget();

@@ -107,7 +107,7 @@ export class Tokens {
     }
     const call = new AbortController();
     const late = (): Error =>
-      new RequestTimeoutError(`the source of the token has not answered in ${SUPPLIER_LIMIT_MS} ms`, "REQUEST_TIMEOUT");
+      new RequestTimeoutError(`the token source has not answered in ${SUPPLIER_LIMIT_MS} ms`, "REQUEST_TIMEOUT");
     try {
       this.#newest = await waitFor(this.#ask(call.signal), SUPPLIER_LIMIT_MS, late, end);
       this.problem = undefined;
@@ -125,13 +125,11 @@ export class Tokens {
     try {
       token = await this.supplier(signal);
     } catch (problem) {
-      throw problem instanceof AuthFailedError
-        ? problem
-        : failure(`the supplier of the token has failed: ${String(problem)}`);
+      throw problem instanceof AuthFailedError ? problem : failure(`the token source failed: ${String(problem)}`);
     }
     const text = typeof token === "string" ? token.trim() : "";
     if (text.length > BYTES_MAX || !FORM.test(text)) {
-      throw failure("the supplier of the token has not returned a JWT as a string");
+      throw failure("the token source did not return a JWT as a string");
     }
     return text;
   }

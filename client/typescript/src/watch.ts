@@ -46,10 +46,10 @@ export interface WatchOptions extends CallOptions {
 export function watchOf(path: string, options: WatchOptions): AddWatchRequest {
   const { recursive = false, depth, types = [], withData = false, fromZxid } = options;
   if (depth !== undefined && !(Number.isInteger(depth) && depth >= 0 && depth < 2 ** 31)) {
-    throw refused(`${String(depth)} is no depth`);
+    throw refused(`${String(depth)} is not a valid depth`);
   }
   const mode = recursive ? WatchMode.WATCH_MODE_PERSISTENT_RECURSIVE : WatchMode.WATCH_MODE_PERSISTENT;
-  const filter = { types: types.map((type) => choice(TYPES, type, "type of change")), depth, withData };
+  const filter = { types: types.map((type) => choice(TYPES, type, "change type")), depth, withData };
   return AddWatchRequest.fromPartial({ path: text(path), mode, filter, fromZxid: zxidOf(fromZxid) });
 }
 

@@ -84,7 +84,7 @@ export class Window {
   /** Adds a request at the end. */
   add(pending: Pending): void {
     if (this.#outgoing.length + this.#inFlight.size >= WAITING_MAX) {
-      throw new OverloadedError(`${WAITING_MAX} requests are waiting`, "OVERLOADED", {
+      throw new OverloadedError(`too many pending requests: ${WAITING_MAX}`, "OVERLOADED", {
         limit: String(WAITING_MAX),
       });
     }

@@ -38,7 +38,7 @@ void test("errors have types, and later writes work", async () => {
   await assert.rejects(one.set("/errors", "", { version: 0.5 }), grove.BadArgumentsError);
   await assert.rejects(one.create("bad//path"), grove.BadArgumentsError);
   await assert.rejects(one.create("/errors/\ud800"), grove.BadArgumentsError);
-  await assert.rejects(one.create("/errors/a", "", { mode: "toString" as "ephemeral" }), /there are persistent, eph/);
+  await assert.rejects(one.create("/errors/a", "", { mode: "toString" as "ephemeral" }), /use one of persistent, eph/);
   await assert.rejects(one.set("/errors", 5 as unknown as string), grove.BadArgumentsError);
   for (const size of [2_000_000, 20_000_000]) {
     await assert.rejects(one.set("/errors", Buffer.alloc(size)), grove.TooLargeError);

@@ -9,11 +9,11 @@ import { client, Line, servers } from "./ensemble.js";
 void test("refuses a bad root", async () => {
   const [a = "", b = ""] = servers();
   const reason = "BAD_ARGUMENTS";
-  await assert.rejects(Client.connect(`${a}/x,${b}/y`), { reason, message: /one root/ });
-  await assert.rejects(Client.connect(`${a}/x`, { root: "/y" }), { reason, message: /one root/ });
-  await assert.rejects(Client.connect("/x"), { reason, message: /no address/ });
+  await assert.rejects(Client.connect(`${a}/x,${b}/y`), { reason, message: /two different roots/ });
+  await assert.rejects(Client.connect(`${a}/x`, { root: "/y" }), { reason, message: /two different roots/ });
+  await assert.rejects(Client.connect("/x"), { reason, message: /is not host:port/ });
   for (const root of ["x", "//", "/x//y", "/x/..", "/./x", "/x\0", "/🌳"]) {
-    await assert.rejects(Client.connect(a, { root }), { reason, message: /no valid path/ });
+    await assert.rejects(Client.connect(a, { root }), { reason, message: /not a valid path/ });
   }
 });
 

@@ -25,7 +25,7 @@ void test("connects only to members that it trusts", async (t) => {
   await refuses({ ...tls, key: file("none.key") }, /none.key.*ENOENT/);
   const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
   writeFileSync(file("other.key"), privateKey.export({ type: "pkcs8", format: "pem" }));
-  await refuses({ ...tls, key: file("other.key") }, /the key is not the certificate's/);
+  await refuses({ ...tls, key: file("other.key") }, /the key does not match the certificate/);
 
   writeFileSync(file("ca.der"), new X509Certificate(readFileSync(tls.ca)).raw);
   const both = "\uFEFF" + readFileSync(tls.key, "utf8") + readFileSync(tls.certificate, "utf8");

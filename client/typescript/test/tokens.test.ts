@@ -114,7 +114,7 @@ void describe("a member at which only the group team may use /team and /revoked"
     for (const [options, kind, cause] of [
       [{ token: () => signed("app", Date.now() + HOUR_MS, "other") }, AuthFailedError, /aud/],
       [{ token: () => signed("app", Date.now() - HOUR_MS) }, TokenExpiredError, /expired/],
-      [{ token: () => `Bearer ${lasting()}` }, AuthFailedError, /^[^.]*not returned a JWT[^.]*$/],
+      [{ token: () => `Bearer ${lasting()}` }, AuthFailedError, /^[^.]*did not return a JWT[^.]*$/],
       [{ token: () => Promise.reject(new Error("the issuer is down")) }, AuthFailedError, /the issuer is down/],
       [{ tokenFile: join(folder, "none") }, AuthFailedError, /cannot be read/],
     ] as const) {

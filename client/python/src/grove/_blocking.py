@@ -73,7 +73,7 @@ class Engines:
 
     def open(self) -> None:
         if self._all:
-            raise RuntimeError("a client is opened once")
+            raise RuntimeError("a client can be opened only once")
         engine = Engine(self._first)
         self._all = PerProcess(engine, self._after_fork, Engine.close)
         try:

@@ -131,7 +131,7 @@ class Election:
     def __enter__(self) -> Held:
         """Wait until this candidate leads."""
         if self._leading:
-            raise RuntimeError("this candidate leads already; ask the client for another one")
+            raise RuntimeError("this candidate is already the leader; create a new one")
         attempt = Attempt(self._engines.get(), self._make)
         try:
             leadership = attempt.acquire()
@@ -213,7 +213,7 @@ class Cache:
     def open(self) -> Cache:
         """Load the subtree."""
         if self._caches:
-            raise RuntimeError("a cache is opened once; ask the client for another one")
+            raise RuntimeError("a cache can be opened only once; create a new one")
         self._caches = PerProcess(self._load(), self._load, self._stop)
         return self
 

@@ -71,7 +71,7 @@ class Cache:
     async def open(self) -> Cache:
         """Load the subtree. Each request has the client's `request_timeout`."""
         if self._watch:
-            raise RuntimeError("a cache is opened once; ask the client for another one")
+            raise RuntimeError("a cache can be opened only once; create a new one")
         watch = self._watch = self._client.watch(self._path, recursive=True, with_data=True)._of_a_copy()
         await watch.__aenter__()
         try:

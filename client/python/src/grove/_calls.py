@@ -75,7 +75,7 @@ class Calls(Requests):
             return await self._apply(operation)
         kept = self._linked().kept
         if not kept or mode is not CreateMode.EPHEMERAL or if_exists is not IfExists.FAIL:
-            raise ValueError("keep needs a client with lasting=True and CreateMode.EPHEMERAL, and excludes if_exists")
+            raise ValueError("keep needs a client with lasting=True, CreateMode.EPHEMERAL, and no if_exists")
         return await self._apply(operation, observer=kept.creating(operation.request))
 
     async def set(self, path: str, data: bytes | None, *, version: int | None = None, mzxid: int | None = None) -> Stat:
@@ -166,7 +166,7 @@ class Calls(Requests):
         `after` and `before` are bounds of the names. `ephemeral` selects only the ephemerals, or only the others.
         """
         if limit is not None and limit < 1:
-            raise ValueError("a limit is at least 1")
+            raise ValueError("the limit must be at least 1")
         request = tree_pb2.ListChildrenRequest(
             path=path,
             with_stat=True,
@@ -213,7 +213,7 @@ class Calls(Requests):
         request = tree_pb2.BatchReadRequest(read=_read(consistency, min_zxid, at_zxid))
         for operation in reads:
             if operation.name not in ("get", "exists"):
-                raise ValueError(f"{operation.name} is for a commit; a read takes get and exists")
+                raise ValueError(f"{operation.name} is allowed only in a commit; read accepts get and exists")
             getattr(request.operations.add(), operation.name).CopyFrom(operation.request)
         results = (await self._request(session_pb2.Request(batch_read=request))).batch_read.results
         return [
@@ -273,7 +273,7 @@ class Calls(Requests):
         The client numbers it, and sends it again where needed, like its own. Watches are for `watch`.
         """
         if request.WhichOneof("operation") in (None, "add_watch", "remove_watch", "authenticate"):
-            raise ValueError("this is no request for an operation on znodes")
+            raise ValueError("the request is not a znode operation")
         own = session_pb2.Request()
         own.CopyFrom(request)  # It may be sent again after the caller has changed it.
         own.xid = own.write_number = 0  # With the numbers of an earlier write, it would get that write's answer.

@@ -51,4 +51,4 @@ class Claim:
         """The recipe, as messages name it. A path serves one kind."""
         if self.role is Role.CANDIDATE:
             return "an election"
-        return f"a semaphore with {self.permits} slots" if self.permits > 1 else "a lock"
+        return f"a semaphore with {self.permits} permits" if self.permits > 1 else "a lock"

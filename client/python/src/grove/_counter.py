@@ -62,9 +62,9 @@ class Counter:
 
     def _checked(self, number: int) -> int:
         if not isinstance(number, int):
-            raise TypeError(f"a counter takes whole numbers, not {number!r}")
+            raise TypeError(f"a counter needs an integer, not {number!r}")
         if int(number) not in _RANGE:
-            raise self._refusal(f"{number} is out of the range of 64 bits")
+            raise self._refusal(f"{number} does not fit in 64 bits")
         return number
 
     def _refusal(self, why: str) -> errors.GroveError:

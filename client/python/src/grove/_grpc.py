@@ -158,7 +158,7 @@ class Call(asyncio.Protocol):
             for event in self._h2.receive_data(data):
                 self._take(event)
         except (H2Error, ValueError) as problem:
-            self._broken(f"the answer is not gRPC: {problem!r}")
+            self._broken(f"the response is not gRPC: {problem!r}")
         self._flush()
 
     def connection_lost(self, exc: Exception | None) -> None:
@@ -188,7 +188,7 @@ class Call(asyncio.Protocol):
         code = self._headers.get("grpc-status")
         if code is None:
             return errors._of_status(self._member, "UNAVAILABLE", f"HTTP status {self._headers.get(':status')}")
-        text = "it has ended the stream" if code == "0" else unquote(self._headers.get("grpc-message", ""))
+        text = "it closed the stream" if code == "0" else unquote(self._headers.get("grpc-message", ""))
         details = base64.b64decode(self._headers.get("grpc-status-details-bin", "") + "==")
         return errors._of_status(self._member, _STATUS.get(code, f"status {code}"), text, details)
 

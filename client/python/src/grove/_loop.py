@@ -25,7 +25,7 @@ def _selector() -> selectors.BaseSelector:
 
 
 def _stays_with_parent() -> errors.ClosedError:
-    text = "this was begun before a fork and stays with the parent process: ask the client for another one"
+    text = "this object was created before a fork and belongs to the parent process: create a new one"
     return errors.ClosedError(text, "CLOSED")
 
 

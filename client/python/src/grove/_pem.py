@@ -41,7 +41,7 @@ def _read(source: str | Path | bytes) -> tuple[str, bytes]:
     if isinstance(source, bytes):
         return "the given content", source
     if "-----BEGIN" in str(source):  # The error of a missing file would show the key.
-        raise TlsError("a str names a file: give PEM itself as bytes", "TLS_FAILED")
+        raise TlsError("a str is treated as a file name: pass PEM content as bytes", "TLS_FAILED")
     return str(source), Path(source).read_bytes()
 
 

@@ -98,7 +98,7 @@ class Queue:
     def _refuse_other_kinds(self, own: Claim, others: Iterable[Claim | None]) -> None:
         for other in others:
             if other and other.kind != own.kind:
-                text = f"{self._path} is in use as {other.kind}, so it cannot be used as {own.kind}"
+                text = f"{self._path} is in use as {other.kind}, and cannot also be {own.kind}"
                 raise errors.BadArgumentsError(text, "BAD_ARGUMENTS", {"path": self._path})
 
     async def read(self, name: str) -> Znode | None:

@@ -38,7 +38,7 @@ class Requests:
         if self._link is None:
             raise errors.ClosedError("the client is not open: use `async with` or `await client.open()`", "CLOSED")
         if self._link.pid != os.getpid():
-            text = "this client was opened before a fork and stays with the parent: open another one in this process"
+            text = "this client was opened before a fork and belongs to the parent process: open a new one"
             raise errors.ClosedError(text, "CLOSED")
         return self._link
 

@@ -22,17 +22,17 @@ def split(servers: str | Sequence[str], option: str | None) -> tuple[list[str], 
     parts = [entry.partition("/") for entry in entries]
     for entry in entries:
         if "://" in entry:
-            raise ValueError(f"{entry!r} is no address of a member, host:port")
+            raise ValueError(f"the address {entry!r} is not host:port")
     named = [slash + rest for _, slash, rest in parts] + [option or ""]
     roots = sorted({root.removesuffix("/") for root in named} - {""})
     for root in roots:
         if not _PATH.fullmatch(root):
             raise ValueError(
-                f"the root {root!r} is no valid path: each name follows a '/', is not empty, '.' or '..',"
-                " and has only the characters that a path allows"
+                f"the root {root!r} is not a valid path: it must start with '/',"
+                " and have no empty name, '.', '..' or illegal character"
             )
     if len(roots) > 1:
-        raise ValueError(f"a client has one root, but {roots[0]!r} and {roots[1]!r} are given")
+        raise ValueError(f"two different roots are given: {roots[0]!r} and {roots[1]!r}")
     return [address for address, _, _ in parts], roots[0] if roots else ""
 
 

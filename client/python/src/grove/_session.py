@@ -157,7 +157,7 @@ class Session:
             end = problem
         except Exception as defect:
             _LOG.exception("event=client_defect")
-            end = errors.GroveError(f"a defect of the client: {defect!r}")
+            end = errors.GroveError(f"internal error in the client: {defect!r}")
         finally:
             if is_left_open and self._credential:
                 _LOG.warning("event=session_left_to_expire session=%d reason=%r", self.id, str(self.problem))
@@ -168,7 +168,7 @@ class Session:
 
     async def _fetch_token(self, tokens: Tokens) -> None:
         """Only the first session fails with the source of the token; a later one has the token of its predecessor."""
-        unanswered, self.problem = self.problem, _waiting("the source of the token has not answered yet")
+        unanswered, self.problem = self.problem, _waiting("the token source has not answered yet")
         try:
             await tokens.fetch()
         except errors.GroveError:
@@ -215,7 +215,7 @@ class Session:
             reader, _, silence = tasks
             await asyncio.wait({reader, silence}, return_when=asyncio.FIRST_COMPLETED)
             if not reader.done():
-                raise stream.failure("is silent")
+                raise stream.failure("is not responding")
             reader.result()
         finally:
             was_connected, self.is_connected = self.is_connected, False
@@ -247,7 +247,7 @@ class Session:
         self._follow_zone(stream, opened.zone_advice)
         if self._tokens:
             self._tokens.restart()
-            self.problem = _waiting("the member has not answered the token yet")
+            self.problem = _waiting("the member has not accepted the token yet")
         else:
             self._ready()
         interval, limit = self.lease.timeout / 3, _seconds(opened.confirmation_limit)
@@ -320,7 +320,9 @@ class Session:
                         without_contact.reschedule(None if frame.contact_changed.in_contact else end)
                     elif kind == "closed":
                         if self._closing_since is None:
-                            raise errors.SessionExpiredError("the session was closed by another", "SESSION_EXPIRED")
+                            raise errors.SessionExpiredError(
+                                "the session was closed by another client", "SESSION_EXPIRED"
+                            )
                         return
         except TimeoutError:
             raise stream.failure("has lost contact with the ensemble") from None

@@ -36,7 +36,7 @@ class Stream:
         except TimeoutError:
             raise self.failure("does not answer") from None
         if not frame.HasField("opened"):
-            raise errors.GroveError(f"member {self.member} has sent a frame out of place")
+            raise errors.GroveError(f"member {self.member} sent an unexpected frame")
         return frame.opened, sent
 
     async def write(self, frame: session_pb2.ConnectRequest) -> bool:
@@ -48,7 +48,7 @@ class Stream:
         try:
             return session_pb2.ConnectResponse.FromString(await self._call.read())
         except DecodeError:
-            raise self.failure("has sent a frame that cannot be read") from None
+            raise self.failure("sent an invalid frame") from None
 
     def failure(self, what: str) -> errors.GroveError:
         """Return the reason to try another member."""

@@ -33,7 +33,7 @@ def start(name: str, work: Callable[[], None]) -> Callable[[], None]:
     """Start a thread that does not delay the end of the program. Returns its `join`, which is empty with gevent."""
     eventlet = sys.modules.get("eventlet.patcher")
     if eventlet and eventlet.is_monkey_patched("thread"):
-        raise RuntimeError("Grove's client does not work below eventlet: use gevent, threads or processes instead")
+        raise RuntimeError("Grove's client does not work with eventlet: use gevent, threads or processes instead")
     if _has_gevent():
         original("_thread", "start_new_thread")(work, ())
         return lambda: None

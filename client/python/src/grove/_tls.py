@@ -33,7 +33,7 @@ class Tls:
     def __post_init__(self) -> None:
         """Refuse a certificate without a key, and a file that is missing or in another form."""
         if (self.certificate is None) != (self.key is None):
-            raise ValueError("a client's certificate and its key are given together or not at all")
+            raise ValueError("a client certificate and its key must be given together")
         self._read()
 
     def credentials(self) -> grpc.ChannelCredentials:

@@ -115,7 +115,7 @@ class Tokens:
             async with timeout(_SUPPLIER_LIMIT):
                 self._newest = await self._ask()
         except TimeoutError:
-            text = f"the source of the token has not answered within {_SUPPLIER_LIMIT} s"
+            text = f"the token source has not answered within {_SUPPLIER_LIMIT} s"
             raise errors.RequestTimeoutError(text, "REQUEST_TIMEOUT") from None
         finally:
             self._is_due = True
@@ -132,16 +132,16 @@ class Tokens:
         except errors.AuthFailedError:
             raise
         except Exception as problem:
-            raise _failure(f"the supplier of the token has failed: {problem!r}") from problem
+            raise _failure(f"the token source failed: {problem!r}") from problem
         text = token.removeprefix("\ufeff").strip() if isinstance(token, str) else ""
         if len(text) > _BYTES_MAX or not _FORM.fullmatch(text):
-            raise _failure("the supplier of the token has not returned a JWT as str")
+            raise _failure("the token source did not return a JWT as str")
         return text
 
     def _call_in_thread(self) -> asyncio.Future[object]:
         """Return the supplier's result or exception. A thread of an executor would delay the end of the program."""
         if len(self._calls) >= _THREADS_MAX:
-            raise _failure(f"{_THREADS_MAX} earlier calls of the source of the token have not returned")
+            raise _failure(f"{_THREADS_MAX} earlier calls to the token source have not returned")
         self._calls.append(None)
 
         def call() -> object:
@@ -161,7 +161,7 @@ async def _result(token: Awaitable[object]) -> object:
     finally:
         task.cancel()
     if task.cancelled():
-        raise _failure("the supplier of the token has failed: CancelledError()")
+        raise _failure("the token source failed: CancelledError()")
     return task.result()
 
 

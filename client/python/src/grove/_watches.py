@@ -71,7 +71,7 @@ class Watch:
     async def __aenter__(self) -> Watch:
         """Register the watch; raises `RequestTimeoutError` when no member does it in time."""
         if self._registered is not None:
-            raise RuntimeError("a watch can be used once; ask the client for another one")
+            raise RuntimeError("a watch can be used only once; create a new one")
         self._registered = asyncio.get_running_loop().create_future()
         self._watches.add(self)
         try:

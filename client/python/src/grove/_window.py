@@ -93,7 +93,7 @@ class Window:
     def add(self, pending: Pending) -> None:
         """Add a request at the end."""
         if len(self._outgoing) + len(self._in_flight) >= _WAITING_MAX:
-            raise errors.OverloadedError(f"{_WAITING_MAX} requests are waiting", "OVERLOADED")
+            raise errors.OverloadedError(f"too many pending requests: {_WAITING_MAX}", "OVERLOADED")
         self._outgoing.append(self._with_root(pending))
 
     def add_first(self, requests: list[Pending]) -> None:

@@ -81,19 +81,19 @@ class Client(Calls):
         addresses, self._root = _root.split(servers, root)
         for address in addresses:
             if not is_address(address):
-                raise ValueError(f"{address!r} is no address of a member, host:port")
+                raise ValueError(f"the address {address!r} is not host:port")
         if not addresses:
-            raise ValueError("at least one member is needed")
+            raise ValueError("no member address is given")
         if not (session_timeout > 0 and request_timeout > 0):
-            raise ValueError("timeouts are positive numbers of seconds")
+            raise ValueError("timeouts must be positive numbers of seconds")
         if token is not None and token_file is not None:
-            raise ValueError("token and token_file exclude each other")
+            raise ValueError("token and token_file are mutually exclusive")
         if token is not None and not callable(token):
-            raise TypeError("token is a function that returns the token")
+            raise TypeError("token must be a function that returns the token")
         if trace is not None and not callable(trace):
-            raise TypeError("trace is a function that fills a dictionary")
+            raise TypeError("trace must be a function that fills a dictionary")
         if zone is not None and not isinstance(zone, str):
-            raise TypeError("zone is a text")
+            raise TypeError("zone must be a str")
         super().__init__(request_timeout, trace)
         self._is_lasting = lasting
         self._token = token if token_file is None else _tokens.of_file(token_file)
@@ -119,14 +119,16 @@ class Client(Calls):
             problem = session.problem
             await self.close()
             if isinstance(failure, TimeoutError):
-                raise errors.RequestTimeoutError(f"no session in time: {problem}", "REQUEST_TIMEOUT") from None
+                raise errors.RequestTimeoutError(
+                    f"could not open a session in time: {problem}", "REQUEST_TIMEOUT"
+                ) from None
             raise
         return self
 
     def _begin(self) -> Link:
         """Begin to open the session; calls wait for it."""
         if self._link:
-            raise RuntimeError("a client is opened once")
+            raise RuntimeError("a client can be opened only once")
         members = Members(self._addresses, self._learn_members)
         settings = Settings(members, self._dial, self._name, self._session_timeout, self._token, self._root, self._zone)
         self._link = Link(settings, self._is_lasting)
@@ -191,7 +193,7 @@ class Client(Calls):
     def semaphore(self, path: str, permits: int, *, timeout: float | None = None) -> Lock:
         """Return a lock that at most `permits` contenders hold together. All of them have to name the same number."""
         if not isinstance(permits, int) or not 1 <= permits <= PERMITS_MAX:
-            raise ValueError(f"a semaphore has 1 to {PERMITS_MAX} permits")
+            raise ValueError(f"a semaphore must have 1 to {PERMITS_MAX} permits")
         return Lock(self, path, timeout=timeout, claim=Claim(Role.LOCK, permits))
 
     def election(self, path: str, name: bytes | None = None, *, naming: Naming = Naming.GROVE) -> Election:

@@ -211,6 +211,6 @@ def acl_message(entries: Iterable[AclEntry]) -> common_pb2.Acl:
         message = acl.entries.add(identity=common_pb2.Identity(scheme=entry.scheme, id=entry.id))
         for letter in entry.permissions:
             if letter not in _PERMISSIONS:
-                raise ValueError(f"{letter!r} is no permission; they are r, w, c, d and a")
+                raise ValueError(f"{letter!r} is not a permission; use r, w, c, d and a")
             message.permissions.append(_PERMISSIONS[letter])
     return acl

@@ -42,7 +42,7 @@ def create(
         request.acl.CopyFrom(acl_message(acl))
     if ttl is not None:
         if not 0 < ttl < math.inf:
-            raise ValueError("a time to live is a positive number of seconds")
+            raise ValueError("the TTL must be a positive number of seconds")
         request.ttl_ms = max(1, round(ttl * 1000))
     if if_exists is not IfExists.FAIL:
         request.if_exists = if_exists.value

@@ -42,7 +42,7 @@ class Lock:
     ) -> None:
         """Made by `Client.lock`."""
         if timeout is not None and math.isnan(timeout):
-            raise ValueError("a timeout is a number of seconds")
+            raise ValueError("the timeout must be a number of seconds")
         self._client = client
         self._path = path.rstrip("/")
         self._claim = claim or self._claim
@@ -58,7 +58,7 @@ class Lock:
         Raises `BadArgumentsError` when the path is in use as another kind: lock, election or semaphore.
         """
         if self._own:
-            raise RuntimeError("this lock is not reentrant; ask the client for another one")
+            raise RuntimeError("this lock is not reentrant; create a new one")
         client = self._client._of_session()
         try:
             async with time_limit(self._timeout):

@@ -41,9 +41,9 @@ class Member:
     def start(self) -> Member:
         """Return when the member serves clients. Raises `RuntimeError` with its output when it does not start."""
         if self.servers:
-            raise RuntimeError("the member is started already")
+            raise RuntimeError("the member is already started")
         if not shutil.which(self._launcher):
-            raise RuntimeError(f"{self._launcher!r} is no command: install Grove, and set GROVE to its bin/grove")
+            raise RuntimeError(f"{self._launcher!r} was not found: install Grove, and set GROVE to its bin/grove")
         with contextlib.ExitStack() as resources:
             folder = Path(resources.enter_context(tempfile.TemporaryDirectory(prefix="grove-")))
             command = [self._launcher, "up", "--members=1", "--base-port=0", "--json", f"--data={folder / 'data'}"]
