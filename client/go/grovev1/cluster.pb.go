@@ -1629,7 +1629,13 @@ type LoadShare struct {
 	// How many of the requests may belong to others, because the memory for names is limited.
 	Excess int64 `protobuf:"varint,4,opt,name=excess,proto3" json:"excess,omitempty"`
 	// For a session: the name that its client has given itself.
-	ClientName    string `protobuf:"bytes,5,opt,name=client_name,json=clientName,proto3" json:"client_name,omitempty"`
+	ClientName string `protobuf:"bytes,5,opt,name=client_name,json=clientName,proto3" json:"client_name,omitempty"`
+	// How many of the requests are writes, an estimate. Members of earlier versions omit it.
+	Writes *int64 `protobuf:"varint,6,opt,name=writes,proto3,oneof" json:"writes,omitempty"`
+	// For a session that is connected to the responding member: the client's network address.
+	Address string `protobuf:"bytes,7,opt,name=address,proto3" json:"address,omitempty"`
+	// For such a session: the client's identities, as in `SessionDescription`.
+	User          string `protobuf:"bytes,8,opt,name=user,proto3" json:"user,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1695,6 +1701,27 @@ func (x *LoadShare) GetExcess() int64 {
 func (x *LoadShare) GetClientName() string {
 	if x != nil {
 		return x.ClientName
+	}
+	return ""
+}
+
+func (x *LoadShare) GetWrites() int64 {
+	if x != nil && x.Writes != nil {
+		return *x.Writes
+	}
+	return 0
+}
+
+func (x *LoadShare) GetAddress() string {
+	if x != nil {
+		return x.Address
+	}
+	return ""
+}
+
+func (x *LoadShare) GetUser() string {
+	if x != nil {
+		return x.User
 	}
 	return ""
 }
@@ -2711,14 +2738,18 @@ const file_grove_v1_cluster_proto_rawDesc = "" +
 	"\x05paths\x18\x05 \x03(\v2\x13.grove.v1.LoadShareR\x05paths\x123\n" +
 	"\n" +
 	"operations\x18\x06 \x03(\v2\x13.grove.v1.LoadShareR\n" +
-	"operations\"\x8a\x01\n" +
+	"operations\"\xe0\x01\n" +
 	"\tLoadShare\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x1a\n" +
 	"\brequests\x18\x02 \x01(\x03R\brequests\x12\x14\n" +
 	"\x05bytes\x18\x03 \x01(\x03R\x05bytes\x12\x16\n" +
 	"\x06excess\x18\x04 \x01(\x03R\x06excess\x12\x1f\n" +
 	"\vclient_name\x18\x05 \x01(\tR\n" +
-	"clientName\"\xcc\x02\n" +
+	"clientName\x12\x1b\n" +
+	"\x06writes\x18\x06 \x01(\x03H\x00R\x06writes\x88\x01\x01\x12\x18\n" +
+	"\aaddress\x18\a \x01(\tR\aaddress\x12\x12\n" +
+	"\x04user\x18\b \x01(\tR\x04userB\t\n" +
+	"\a_writes\"\xcc\x02\n" +
 	"\x17ListAuditRecordsRequest\x12\x12\n" +
 	"\x04path\x18\x01 \x01(\tR\x04path\x12\x19\n" +
 	"\bsince_ms\x18\x02 \x01(\x03R\asinceMs\x12\x19\n" +
@@ -2951,6 +2982,7 @@ func file_grove_v1_cluster_proto_init() {
 	file_grove_v1_common_proto_init()
 	file_grove_v1_cluster_proto_msgTypes[2].OneofWrappers = []any{}
 	file_grove_v1_cluster_proto_msgTypes[17].OneofWrappers = []any{}
+	file_grove_v1_cluster_proto_msgTypes[20].OneofWrappers = []any{}
 	file_grove_v1_cluster_proto_msgTypes[27].OneofWrappers = []any{
 		(*BackupResponse_Header)(nil),
 		(*BackupResponse_Data)(nil),

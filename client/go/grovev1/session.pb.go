@@ -2616,7 +2616,12 @@ type SessionDescription struct {
 	// Whether its stream is at the responding member.
 	ConnectedHere bool `protobuf:"varint,7,opt,name=connected_here,json=connectedHere,proto3" json:"connected_here,omitempty"`
 	// The tenant that it belongs to; empty if there is none.
-	Tenant        string `protobuf:"bytes,8,opt,name=tenant,proto3" json:"tenant,omitempty"`
+	Tenant string `protobuf:"bytes,8,opt,name=tenant,proto3" json:"tenant,omitempty"`
+	// The client's network address. Only the member that it is connected to knows it; the others leave it empty.
+	Address string `protobuf:"bytes,9,opt,name=address,proto3" json:"address,omitempty"`
+	// The identities that the client has proven to that member, as `scheme:id` without password hashes, separated by
+	// spaces. A long list is cut, and ends with an ellipsis.
+	User          string `protobuf:"bytes,10,opt,name=user,proto3" json:"user,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2703,6 +2708,20 @@ func (x *SessionDescription) GetConnectedHere() bool {
 func (x *SessionDescription) GetTenant() string {
 	if x != nil {
 		return x.Tenant
+	}
+	return ""
+}
+
+func (x *SessionDescription) GetAddress() string {
+	if x != nil {
+		return x.Address
+	}
+	return ""
+}
+
+func (x *SessionDescription) GetUser() string {
+	if x != nil {
+		return x.User
 	}
 	return ""
 }
@@ -3045,7 +3064,7 @@ const file_grove_v1_session_proto_rawDesc = "" +
 	"\n" +
 	"page_token\x18\x02 \x01(\tR\tpageToken\x12)\n" +
 	"\x04read\x18\x03 \x01(\v2\x15.grove.v1.ReadOptionsR\x04read\x12\x16\n" +
-	"\x06tenant\x18\x04 \x01(\tR\x06tenant\"\x88\x03\n" +
+	"\x06tenant\x18\x04 \x01(\tR\x06tenant\"\xb6\x03\n" +
 	"\x12SessionDescription\x12\x1d\n" +
 	"\n" +
 	"session_id\x18\x01 \x01(\x03R\tsessionId\x12\x1f\n" +
@@ -3058,7 +3077,10 @@ const file_grove_v1_session_proto_rawDesc = "" +
 	"ephemerals\x12!\n" +
 	"\fattach_epoch\x18\x06 \x01(\x03R\vattachEpoch\x12%\n" +
 	"\x0econnected_here\x18\a \x01(\bR\rconnectedHere\x12\x16\n" +
-	"\x06tenant\x18\b \x01(\tR\x06tenant\x1a9\n" +
+	"\x06tenant\x18\b \x01(\tR\x06tenant\x12\x18\n" +
+	"\aaddress\x18\t \x01(\tR\aaddress\x12\x12\n" +
+	"\x04user\x18\n" +
+	" \x01(\tR\x04user\x1a9\n" +
 	"\vLabelsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xaa\x01\n" +

@@ -30,6 +30,22 @@ public record MemberLoad(
      * @param bytes estimated memory of these requests
      * @param excess how many of the requests may belong to others
      * @param clientName for a session the name of its client, else empty
+     * @param writes how many of the requests are writes; -1 if the member's version does not count them
+     * @param address for a session that is connected to this member the client's address, else empty
+     * @param user for such a session the client's identities, as in {@link SessionDescription}, else empty
      */
-    public record Share(String name, long requests, long bytes, long excess, String clientName) {}
+    public record Share(
+            String name,
+            long requests,
+            long bytes,
+            long excess,
+            String clientName,
+            long writes,
+            String address,
+            String user) {
+        /** A load without writes, address and user. */
+        public Share(String name, long requests, long bytes, long excess, String clientName) {
+            this(name, requests, bytes, excess, clientName, -1, "", "");
+        }
+    }
 }

@@ -6,6 +6,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -54,17 +56,29 @@ final class HelpLayout extends Help {
         return commandSpec().parent() == null ? "" : super.commandListHeading(parameters);
     }
 
+    /** Lists each command with the first sentence of its description. */
     @Override
     public String commandList() {
-        Map<String, Help> rest = new LinkedHashMap<>(subcommands());
+        List<String> rest = new ArrayList<>(subcommands().keySet());
         StringBuilder text = new StringBuilder();
         for (String group : commandSpec().parent() == null ? GROUPS : List.<String>of()) {
             String[] parts = group.split(": ", 2);
-            Map<String, Help> commands = new LinkedHashMap<>(rest);
-            commands.keySet().retainAll(List.of(parts[1].split(" ")));
-            rest.keySet().removeAll(commands.keySet());
-            text.append(commands.isEmpty() ? "" : "\n" + parts[0] + ":\n" + commandList(commands));
+            List<String> names =
+                    Stream.of(parts[1].split(" ")).filter(rest::contains).toList();
+            text.append(rest.removeAll(names) ? "\n" + parts[0] + ":\n" + summaries(names) : "");
         }
-        return text + (text.isEmpty() || rest.isEmpty() ? "" : "\nOther commands:\n") + commandList(rest);
+        return text + (rest.isEmpty() ? "" : (text.isEmpty() ? "" : "\nOther commands:\n") + summaries(rest));
+    }
+
+    private String summaries(List<String> names) {
+        Map<String, String> rows = new LinkedHashMap<>();
+        for (String name : names) {
+            String[] description = Objects.requireNonNull(subcommands().get(name))
+                    .commandSpec()
+                    .usageMessage()
+                    .description();
+            rows.put("%-10s".formatted(name), String.join(" ", description).split("(?<=\\.) ", 2)[0]);
+        }
+        return createTextTable(rows).toString();
     }
 }

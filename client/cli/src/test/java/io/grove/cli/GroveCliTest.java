@@ -368,13 +368,11 @@ class GroveCliTest {
     void helpGroupsTheCommandsAndListsConnectionOptionsOnce() {
         assertThat(runExactly("--help")).isZero();
         assertThat(out()).contains("Access control:\n  acl ").doesNotContain("Other commands");
+        assertThat(out()).doesNotContainPattern("[^.:\\n]\\n  [a-z-]+  +[A-Z]");
         assertThat(runExactly("set", "--help")).isZero();
         assertThat(out()).contains("--mzxid", "grove help connection").doesNotContain("--tls-ca");
         assertThat(runExactly("help", "connection")).isZero();
         assertThat(out()).contains("--tls-ca");
-        assertThat(GroveCli.commandLine().getSubcommands().values())
-                .extracting(command -> command.getCommandSpec().usageMessage().description()[0])
-                .allMatch(summary -> summary.endsWith("."));
     }
 
     @Test

@@ -16,6 +16,7 @@ final class FrequentNames {
 
     private static final class Count {
         private long requests;
+        private long writes;
         private long bytes;
     }
 
@@ -23,17 +24,18 @@ final class FrequentNames {
      * What is known of one name.
      *
      * @param requests its requests, never fewer than were added
+     * @param writes how many of them are writes, without what was lost
      * @param bytes their size, without what was lost
      * @param excess how many of the requests it may not have made
      */
-    record Entry(long requests, long bytes, long excess) {}
+    record Entry(long requests, long writes, long bytes, long excess) {}
 
     FrequentNames(int namesMax) {
         this.namesMax = namesMax;
     }
 
     /** Adds requests of a name, and their size. */
-    void add(Object name, long requests, long bytes) {
+    void add(Object name, long requests, boolean isWrite, long bytes) {
         Count count = counts.get(name);
         if (count == null) {
             if (counts.size() >= namesMax) {
@@ -43,6 +45,7 @@ final class FrequentNames {
             counts.put(name, count);
         }
         count.requests += requests;
+        count.writes += isWrite ? requests : 0;
         count.bytes += bytes;
     }
 
@@ -67,7 +70,7 @@ final class FrequentNames {
     }
 
     Entry of(Object name) {
-        Count count = counts.get(name);
-        return count == null ? new Entry(lost, 0, lost) : new Entry(count.requests + lost, count.bytes, lost);
+        Count count = counts.getOrDefault(name, new Count());
+        return new Entry(count.requests + lost, count.writes, count.bytes, lost);
     }
 }

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -71,6 +72,7 @@ public final class Load {
         private final FrequentNames paths;
         private final FrequentNames operations = new FrequentNames(NAMES_MAX);
         private long requests;
+        private long writes;
         private long bytes;
 
         Counts(int namesMax) {
@@ -80,17 +82,18 @@ public final class Load {
 
         void add(Object client, Operation operation, String path, long size) {
             requests++;
+            writes += operation.isWrite() ? 1 : 0;
             bytes += size;
             boolean isSampled = requests > COUNTED_EACH;
             if (isSampled && Long.remainderUnsigned((requests * GOLDEN_RATIO) >>> 32, SAMPLE) != 0) {
                 return;
             }
             int weight = isSampled ? SAMPLE : 1;
-            clients.add(client, weight, weight * size);
-            operations.add(operation, weight, weight * size);
+            clients.add(client, weight, operation.isWrite(), weight * size);
+            operations.add(operation, weight, operation.isWrite(), weight * size);
             if (!path.isEmpty()) {
                 String name = path.length() > PATH_LENGTH_MAX ? path.substring(0, PATH_LENGTH_MAX) : path;
-                paths.add(name, weight, weight * size);
+                paths.add(name, weight, operation.isWrite(), weight * size);
             }
         }
     }
@@ -100,10 +103,11 @@ public final class Load {
      *
      * @param cause a client, as it was given to {@link #add}, a path, or an {@link Operation}
      * @param requests its requests, an estimate
+     * @param writes how many of them are writes
      * @param bytes estimated memory of these requests
      * @param excess how many of the requests others may have made
      */
-    public record Share(Object cause, long requests, long bytes, long excess) {}
+    public record Share(Object cause, long requests, long writes, long bytes, long excess) {}
 
     /**
      * All of it.
@@ -220,6 +224,7 @@ public final class Load {
                 new Share(
                         "",
                         parts.stream().mapToLong(part -> part.requests).sum(),
+                        parts.stream().mapToLong(part -> part.writes).sum(),
                         parts.stream().mapToLong(part -> part.bytes).sum(),
                         0),
                 merged(parts, part -> part.clients),
@@ -234,16 +239,26 @@ public final class Load {
         for (FrequentNames list : lists) {
             for (Object name : list.names()) {
                 FrequentNames.Entry entry = list.of(name);
-                Share sum = shares.getOrDefault(name, new Share(name, lost, 0, lost));
+                Share sum = shares.getOrDefault(name, new Share(name, lost, 0, 0, lost));
                 long requests = sum.requests() + entry.requests() - entry.excess();
-                shares.put(name, new Share(name, requests, sum.bytes() + entry.bytes(), lost));
+                shares.put(
+                        name,
+                        new Share(name, requests, sum.writes() + entry.writes(), sum.bytes() + entry.bytes(), lost));
             }
         }
+        // Busy readers must not hide the busiest writers.
+        return Stream.concat(
+                        top(shares, Share::requests), top(shares, Share::writes).filter(share -> share.writes() > 0))
+                .distinct()
+                .sorted(Comparator.comparingLong(Share::requests).reversed())
+                .toList();
+    }
+
+    private static Stream<Share> top(Map<Object, Share> shares, ToLongFunction<Share> count) {
         return shares.values().stream()
-                .sorted(Comparator.comparingLong(Share::requests)
+                .sorted(Comparator.comparingLong(count)
                         .reversed()
                         .thenComparing(share -> share.cause().toString()))
-                .limit(SHOWN_MAX)
-                .toList();
+                .limit(SHOWN_MAX);
     }
 }

@@ -39,7 +39,6 @@ import io.grove.server.write.WritePath;
 import io.grove.tree.SessionId;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -282,11 +281,6 @@ public final class MemberCore {
     /** The largest possible age of the state in milliseconds; -1 if unknown. */
     public long staleMs() {
         return contact.staleMs();
-    }
-
-    /** Returns those of these sessions whose stream is at this member. */
-    public Set<SessionId> attachedHere(Collection<SessionId> sessionIds) {
-        return state.computeLocked(() -> registry.attachedOf(sessionIds));
     }
 
     /** The connections that this member holds for these sessions. */

@@ -7,8 +7,6 @@ import io.grove.machine.MachineState;
 import io.grove.server.request.Reply;
 import io.grove.session.Session;
 import io.grove.tree.SessionId;
-import java.util.Collection;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -99,13 +97,6 @@ public final class SessionRegistry {
                 connection.replaced(session, state.zxid());
             }
         }
-    }
-
-    /** Returns those of these sessions that are attached at this member. */
-    public Set<SessionId> attachedOf(Collection<SessionId> sessionIds) {
-        Set<SessionId> attached = new LinkedHashSet<>(sessionIds);
-        attached.retainAll(connections.keySet());
-        return attached;
     }
 
     /** The connections of those of these sessions that are attached at this member. Needs no lock. */

@@ -13,6 +13,18 @@ class LoadTest {
     private final Load load = new Load();
 
     @Test
+    void busyReadersDoNotHideAWriter() {
+        for (int i = 0; i < 1_000; i++) {
+            load.add("reader-" + i % 100, Operation.GET, "/read", 10, SECOND);
+        }
+        load.add("writer", Operation.SET, "/read", 10, SECOND);
+
+        Load.Report report = load.report(2 * SECOND);
+        assertThat(report.clients()).contains(new Load.Share("writer", 1, 1, 10, 0));
+        assertThat(report.paths()).containsExactly(new Load.Share("/read", 1_001, 1, 10_010, 0));
+    }
+
+    @Test
     void whoCausesMostIsFoundAmongAnyNumberOfOthers() {
         load.start(0);
         for (int i = 0; i < 100_000; i++) {

@@ -4,10 +4,11 @@ import io.grove.client.MemberLoad;
 import io.grove.client.MemberLoad.Share;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 
 /** The loads of several members together, per second. */
 record LoadSummary(List<MemberLoad> members) {
@@ -15,15 +16,15 @@ record LoadSummary(List<MemberLoad> members) {
     /**
      * One cause.
      *
-     * @param name a client, path or operation
-     * @param clientName for a session the name of its client, else empty
+     * @param share its names, from a member that knows its address if there is one
      * @param requests requests per second
+     * @param writes writes per second
      * @param bytes bytes per second
-     * @param part its part of all requests, from 0 to 1
      */
-    record Rate(String name, String clientName, double requests, double bytes, double part) {
+    record Rate(Share share, double requests, double writes, double bytes) {
         private Rate plus(Rate other) {
-            return new Rate(name, clientName, requests + other.requests, bytes + other.bytes, part + other.part);
+            Share named = share.address().isEmpty() ? other.share : share;
+            return new Rate(named, requests + other.requests, writes + other.writes, bytes + other.bytes);
         }
     }
 
@@ -34,20 +35,20 @@ record LoadSummary(List<MemberLoad> members) {
                 .sum();
     }
 
-    /** The causes of most requests, in one of the lists. */
-    List<Rate> top(Function<MemberLoad, List<Share>> list, int size) {
-        double all = Math.max(requests(), Double.MIN_NORMAL);
-        Map<String, Rate> rates = new HashMap<>();
+    /** The causes with the highest rates, in one of the lists. */
+    List<Rate> top(Function<MemberLoad, List<Share>> list, ToDoubleFunction<Rate> rank, int size) {
+        Map<String, Rate> rates = new TreeMap<>();
         for (MemberLoad member : members) {
+            double time = seconds(member);
             for (Share share : list.apply(member)) {
-                double requests = share.requests() / seconds(member);
                 Rate rate = new Rate(
-                        share.name(), share.clientName(), requests, share.bytes() / seconds(member), requests / all);
+                        share, share.requests() / time, Math.max(0, share.writes()) / time, share.bytes() / time);
                 rates.merge(share.name(), rate, Rate::plus);
             }
         }
         return rates.values().stream()
-                .sorted(Comparator.comparingDouble(Rate::requests).reversed().thenComparing(Rate::name))
+                .filter(rate -> rank.applyAsDouble(rate) > 0)
+                .sorted(Comparator.comparingDouble(rank).reversed())
                 .limit(size)
                 .toList();
     }

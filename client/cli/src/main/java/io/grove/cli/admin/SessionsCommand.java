@@ -5,6 +5,7 @@ import io.grove.cli.ConnectedCommand;
 import io.grove.cli.GroveCli;
 import io.grove.cli.JsonLine;
 import io.grove.cli.Listing;
+import io.grove.cli.OutputFormat;
 import io.grove.cli.context.Reachability;
 import io.grove.cli.policy.Texts;
 import io.grove.cli.znode.ReaderCommand;
@@ -18,6 +19,7 @@ import io.grove.client.SessionDescription;
 import io.grove.client.SessionsOptions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -58,6 +60,38 @@ public final class SessionsCommand {
 
         @Override
         protected int run(GroveAdmin admin) {
+            List<SessionDescription> sessions = sessions(admin);
+            Map<Long, SessionDescription> connected = connections(sessions);
+            boolean hasTenants =
+                    sessions.stream().anyMatch(session -> !session.tenant().isEmpty());
+            String heads =
+                    "SESSION TIMEOUT EPHEMERALS EPOCH ADDRESS USER CLIENT LABELS" + (hasTenants ? " TENANT" : "");
+            Listing listing = output().listing(heads.split(" "));
+            sessions.forEach(
+                    session -> add(listing, session, connected.getOrDefault(session.id(), session), hasTenants));
+            listing.end();
+            return 0;
+        }
+
+        /** Only the member that a client is connected to knows its address and user. */
+        private Map<Long, SessionDescription> connections(List<SessionDescription> sessions) {
+            Map<Long, SessionDescription> connected = new TreeMap<>();
+            if (output().format() != OutputFormat.VALUE
+                    && !sessions.stream().allMatch(SessionDescription::isConnectedHere)) {
+                try (EachMember members = new EachMember(connection().clientConfig())) {
+                    members.ask(admin -> CompletableFuture.supplyAsync(() -> sessions(admin))).stream()
+                            .flatMap(List::stream)
+                            .filter(SessionDescription::isConnectedHere)
+                            .forEach(session -> connected.put(session.id(), session));
+                    members.printMissing(output(), "clients' addresses and users");
+                } catch (GroveException e) {
+                    output().incomplete("addresses and users are missing: " + e.getMessage());
+                }
+            }
+            return connected;
+        }
+
+        private List<SessionDescription> sessions(GroveAdmin admin) {
             List<SessionDescription> sessions = new ArrayList<>();
             SessionsOptions options = SessionsOptions.first().ofTenant(tenant);
             Page<SessionDescription> page;
@@ -69,17 +103,11 @@ public final class SessionsCommand {
                         .forEach(sessions::add);
                 options = options.after(page.nextPageToken());
             } while (page.hasNextPage());
-            boolean hasTenants =
-                    sessions.stream().anyMatch(session -> !session.tenant().isEmpty());
-            Listing listing = hasTenants
-                    ? output().listing("SESSION", "TIMEOUT", "EPHEMERALS", "EPOCH", "CLIENT", "LABELS", "TENANT")
-                    : output().listing("SESSION", "TIMEOUT", "EPHEMERALS", "EPOCH", "CLIENT", "LABELS");
-            sessions.forEach(session -> add(listing, session, hasTenants));
-            listing.end();
-            return 0;
+            return sessions;
         }
 
-        private static void add(Listing listing, SessionDescription session, boolean hasColumn) {
+        private static void add(
+                Listing listing, SessionDescription session, SessionDescription connection, boolean hasColumn) {
             JsonLine labels = new JsonLine();
             new TreeMap<>(session.labels()).forEach(labels::put);
             List<Object> cells = new ArrayList<>(List.of(
@@ -87,10 +115,12 @@ public final class SessionsCommand {
                     session.timeout().toMillis() + "ms",
                     session.ephemerals(),
                     session.attachEpoch(),
+                    TopCommand.orDash(connection.address()),
+                    TopCommand.orDash(connection.user()),
                     session.clientName(),
                     session.labels().isEmpty() ? "-" : new TreeMap<>(session.labels())));
             if (hasColumn) {
-                cells.add(session.tenant().isEmpty() ? "-" : session.tenant());
+                cells.add(TopCommand.orDash(session.tenant()));
             }
             listing.add(
                     new JsonLine()
@@ -101,7 +131,9 @@ public final class SessionsCommand {
                             .put("ephemerals", session.ephemerals())
                             .put("attach_epoch", session.attachEpoch())
                             .put("connected_here", session.isConnectedHere())
-                            .put("tenant", session.tenant()),
+                            .put("tenant", session.tenant())
+                            .put("address", connection.address())
+                            .put("user", connection.user()),
                     session.id(),
                     cells.toArray());
         }

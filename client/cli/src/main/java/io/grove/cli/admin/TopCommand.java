@@ -9,9 +9,11 @@ import io.grove.cli.admin.LoadSummary.Rate;
 import io.grove.cli.policy.Texts;
 import io.grove.cli.program.Terminals;
 import io.grove.client.MemberLoad;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.stream.DoubleStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -29,6 +31,9 @@ public final class TopCommand extends ConnectedCommand {
 
     @Option(names = "--once", description = "Prints them once.")
     private boolean isOnce;
+
+    @Option(names = "--writes", description = "Ranks by writes instead of all requests.")
+    private boolean isByWrites;
 
     @Option(names = "--limit", paramLabel = "N", description = "How many of each. Default: ${DEFAULT-VALUE}")
     private int limit = 10;
@@ -71,26 +76,45 @@ public final class TopCommand extends ConnectedCommand {
         print(load, "PATH", MemberLoad::paths);
         print(load, "OPERATION", MemberLoad::operations);
         members.printMissing(output(), "requests");
+        load.members().stream()
+                .filter(member -> member.all().writes() < 0)
+                .forEach(old -> output().warning(old.member() + " runs an older version; its writes count as reads"));
     }
 
     private void print(LoadSummary load, String kind, Function<MemberLoad, List<MemberLoad.Share>> list) {
-        Listing listing = output().listing("REQUESTS/S", "PART", "BYTES/S", kind);
-        for (Rate rate : load.top(list, limit)) {
+        boolean isClient = kind.equals("CLIENT");
+        String heads = "REQUESTS/S READS/S WRITES/S PART BYTES/S " + (isClient ? "ADDRESS USER " : "") + kind;
+        Listing listing = output().listing(heads.split(" "));
+        for (Rate rate : load.top(list, isByWrites ? Rate::writes : Rate::requests, limit)) {
+            MemberLoad.Share share = rate.share();
+            double reads = Math.max(0, rate.requests() - rate.writes());
+            double part = rate.requests() / load.requests();
+            List<Object> cells = new ArrayList<>();
+            DoubleStream.of(rate.requests(), reads, rate.writes())
+                    .forEach(n -> cells.add(String.format(Locale.ROOT, "%.1f", n)));
+            cells.addAll(List.of(Math.round(100 * part) + "%", Math.round(rate.bytes())));
+            cells.addAll(isClient ? List.of(orDash(share.address()), orDash(share.user())) : List.of());
+            cells.add((share.name() + " " + share.clientName()).strip());
             listing.add(
                     new JsonLine()
                             .put("kind", kind.toLowerCase(Locale.ROOT))
-                            .put("name", rate.name())
-                            .put("client_name", rate.clientName())
+                            .put("name", share.name())
+                            .put("client_name", share.clientName())
+                            .put("address", share.address())
+                            .put("user", share.user())
                             .put("requests_per_second", rounded(rate.requests()))
+                            .put("reads_per_second", rounded(reads))
+                            .put("writes_per_second", rounded(rate.writes()))
                             .put("bytes_per_second", Math.round(rate.bytes()))
-                            .put("part", rounded(rate.part())),
-                    SafeText.line(rate.name()),
-                    String.format(Locale.ROOT, "%.1f", rate.requests()),
-                    Math.round(100 * rate.part()) + "%",
-                    Math.round(rate.bytes()),
-                    (rate.name() + " " + rate.clientName()).strip());
+                            .put("part", rounded(part)),
+                    SafeText.line(share.name()),
+                    cells.toArray());
         }
         listing.end();
+    }
+
+    static String orDash(String cell) {
+        return cell.isEmpty() ? "-" : cell;
     }
 
     private static double rounded(double value) {

@@ -49,7 +49,14 @@ public final class MemberRequests {
 
     private static MemberLoad.Share share(LoadShare share) {
         return new MemberLoad.Share(
-                share.getName(), share.getRequests(), share.getBytes(), share.getExcess(), share.getClientName());
+                share.getName(),
+                share.getRequests(),
+                share.getBytes(),
+                share.getExcess(),
+                share.getClientName(),
+                share.hasWrites() ? share.getWrites() : -1,
+                share.getAddress(),
+                share.getUser());
     }
 
     public static List<MemberDescription> list(ListMembersResponse answer) {

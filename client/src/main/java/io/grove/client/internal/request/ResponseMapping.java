@@ -156,7 +156,9 @@ public final class ResponseMapping {
                 session.getEphemerals(),
                 session.getAttachEpoch(),
                 session.getConnectedHere(),
-                session.getTenant());
+                session.getTenant(),
+                session.getAddress(),
+                session.getUser());
     }
 
     public static MemberStatus status(GetStatusResponse status) {

@@ -9,6 +9,7 @@ import io.grove.Grove;
 import io.grove.cli.GroveCli;
 import io.grove.client.ClientConfig;
 import io.grove.client.CreateOptions;
+import io.grove.client.Credential;
 import io.grove.client.GroveClient;
 import io.grove.client.Operation;
 import io.grove.server.testing.TestEnsemble;
@@ -99,7 +100,9 @@ class AdministrationTest {
 
     @Test
     void topNamesWhoCausesTheLoad() throws Exception {
-        ClientConfig config = ClientConfig.of(servers).withClientName("greedy");
+        ClientConfig config = ClientConfig.of(servers)
+                .withClientName("greedy")
+                .withCredentials(List.of(Credential.parse("digest:ann:secret")));
         try (GroveClient client = Grove.connect(config)) {
             client.blocking().create("/hot", null, CreateOptions.persistent());
             for (int i = 0; i < 300; i++) {
@@ -109,11 +112,14 @@ class AdministrationTest {
 
             assertThat(ok("top", "--once"))
                     .contains(" requests/s at 1 member", "CLIENT", "PATH", "OPERATION")
-                    .containsPattern("(?m) " + id + " greedy$")
+                    .containsPattern("(?m) 127.0.0.1 +digest:ann +" + id + " greedy$")
                     .containsPattern("(?m) /hot$")
                     .containsPattern("(?m) exists$");
             assertThat(ok("top", "--json", "--limit=1"))
                     .containsPattern("\\{\"kind\":\"path\",\"name\":\"/hot\",.*\"part\":(0\\.[5-9]|1\\.0)");
+            assertThat(ok("top", "--once", "--writes"))
+                    .contains("READS/S", "WRITES/S", " create")
+                    .doesNotContain("exists");
             assertThat(grove("top", "--limit=0").exitCode()).isEqualTo(2);
         }
     }
@@ -167,7 +173,7 @@ class AdministrationTest {
             assertThat(ok("sessions", "list", "--json"))
                     .contains("{\"session\":" + id + ",\"client_name\":\"billing\",\"labels\":{\"zone\":\"b\"},"
                             + "\"timeout_ms\":10000,\"ephemerals\":1,\"attach_epoch\":1,"
-                            + "\"connected_here\":true,\"tenant\":\"\"}");
+                            + "\"connected_here\":true,\"tenant\":\"\",\"address\":\"127.0.0.1\",\"user\":\"\"}");
             assertThat(ok("sessions", "ephemerals", id)).isEqualToIgnoringNewLines("/billing");
 
             ok("sessions", "kill", id);

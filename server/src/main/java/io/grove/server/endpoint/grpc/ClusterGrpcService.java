@@ -233,7 +233,7 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                     return CompletableFuture.completedFuture(
                             shown.isWhole() ? load.report(nanos) : load.report(nanos, shown.tenants()));
                 },
-                report -> HealthMapping.load(report, services.core().state())
+                report -> HealthMapping.load(report, services.core())
                         .setHeader(header())
                         .build());
     }

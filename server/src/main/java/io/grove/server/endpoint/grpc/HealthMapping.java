@@ -4,13 +4,14 @@ import io.grove.api.v1.GetLoadResponse;
 import io.grove.api.v1.Health;
 import io.grove.api.v1.LimitReached;
 import io.grove.api.v1.LoadShare;
-import io.grove.machine.MachineState;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
 import io.grove.server.endpoint.grpc.mapping.FieldMapping;
+import io.grove.server.endpoint.grpc.mapping.SessionMapping;
 import io.grove.server.metrics.Load;
 import io.grove.server.metrics.RecentEvents;
 import io.grove.server.metrics.ServerMeter;
+import io.grove.server.pipeline.MemberCore;
 import io.grove.server.request.Operation;
 import io.grove.session.Session;
 import io.grove.tree.SessionId;
@@ -56,31 +57,34 @@ final class HealthMapping {
         return health.build();
     }
 
-    /** The state has the names of the clients. */
-    static GetLoadResponse.Builder load(Load.Report report, MachineState state) {
+    /** The core knows the names and connections of the clients. */
+    static GetLoadResponse.Builder load(Load.Report report, MemberCore core) {
         return GetLoadResponse.newBuilder()
                 .setPeriod(FieldMapping.duration(TimeUnit.NANOSECONDS.toMillis(report.nanos())))
-                .setAll(share(report.all(), state))
-                .addAllClients(shares(report.clients(), state))
-                .addAllPaths(shares(report.paths(), state))
-                .addAllOperations(shares(report.operations(), state));
+                .setAll(share(report.all(), core))
+                .addAllClients(shares(report.clients(), core))
+                .addAllPaths(shares(report.paths(), core))
+                .addAllOperations(shares(report.operations(), core));
     }
 
-    private static List<LoadShare> shares(List<Load.Share> shares, MachineState state) {
-        return shares.stream().map(share -> share(share, state)).toList();
+    private static List<LoadShare> shares(List<Load.Share> shares, MemberCore core) {
+        return shares.stream().map(share -> share(share, core)).toList();
     }
 
-    private static LoadShare share(Load.Share share, MachineState state) {
+    private static LoadShare share(Load.Share share, MemberCore core) {
         LoadShare.Builder line = LoadShare.newBuilder()
                 .setName(name(share.cause()))
                 .setRequests(share.requests())
+                .setWrites(share.writes())
                 .setBytes(share.bytes())
                 .setExcess(share.excess());
-        Session session =
-                share.cause() instanceof SessionId id ? state.sessions().find(id) : null;
-        return session == null
-                ? line.build()
-                : line.setClientName(session.clientName()).build();
+        if (share.cause() instanceof SessionId id) {
+            Session session = core.state().sessions().find(id);
+            line.setClientName(session == null ? "" : session.clientName());
+            core.connectionsHere(List.of(id))
+                    .forEach(here -> line.setAddress(here.caller().address()).setUser(SessionMapping.user(here)));
+        }
+        return line.build();
     }
 
     private static String name(Object cause) {

@@ -98,7 +98,7 @@ final class SessionGrpcService extends SessionServiceGrpc.SessionServiceImplBase
                 timeoutMs -> services.core()
                         .pipeline()
                         .submitUnary(ReadMapping.UNARY.listSessions(request), Callers.current(), timeoutMs),
-                answer -> SessionMapping.sessions((Reply.Sessions) answer.reply(), services.core()::attachedHere)
+                answer -> SessionMapping.sessions((Reply.Sessions) answer.reply(), services.core()::connectionsHere)
                         .setHeader(headers.ofRead(request.getRead(), answer))
                         .build());
     }

@@ -2,13 +2,14 @@ package io.grove.server.endpoint.grpc.mapping;
 
 import io.grove.api.v1.ListSessionsResponse;
 import io.grove.api.v1.SessionDescription;
+import io.grove.server.audit.AuditRecord;
 import io.grove.server.request.Reply;
+import io.grove.server.session.SessionConnection;
 import io.grove.session.Session;
 import io.grove.tree.SessionId;
-import java.util.Collection;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Converts sessions to the form for administrators. */
 public final class SessionMapping {
@@ -21,23 +22,30 @@ public final class SessionMapping {
         return new SessionId(id);
     }
 
-    /**
-     * A page of sessions.
-     *
-     * @param attachedHere selects those that are attached at this member
-     */
+    /** A page of sessions, with the source of the connections that this member holds. */
     public static ListSessionsResponse.Builder sessions(
-            Reply.Sessions page, Function<Collection<SessionId>, Set<SessionId>> attachedHere) {
-        List<SessionId> ids =
-                page.sessions().stream().map(listed -> listed.session().id()).toList();
-        Set<SessionId> here = attachedHere.apply(ids);
+            Reply.Sessions page, Function<List<SessionId>, List<SessionConnection>> connections) {
         ListSessionsResponse.Builder response =
                 ListSessionsResponse.newBuilder().setNextPageToken(page.nextPageToken());
         for (Reply.ListedSession listed : page.sessions()) {
-            boolean isHere = here.contains(listed.session().id());
-            response.addSessions(description(listed).setConnectedHere(isHere));
+            SessionDescription.Builder session = description(listed);
+            for (SessionConnection here :
+                    connections.apply(List.of(listed.session().id()))) {
+                session.setConnectedHere(true)
+                        .setAddress(here.caller().address())
+                        .setUser(user(here));
+            }
+            response.addSessions(session);
         }
         return response;
+    }
+
+    /** The identities of a client, cut so that a page of sessions still fits into a message. */
+    public static String user(SessionConnection connection) {
+        return AuditRecord.Client.of(connection.caller()).users().stream()
+                .map(String::valueOf)
+                .collect(Collectors.joining(" "))
+                .replaceFirst("(?s)^(.{200}).+", "$1…");
     }
 
     private static SessionDescription.Builder description(Reply.ListedSession listed) {
