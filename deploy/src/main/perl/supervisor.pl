@@ -92,7 +92,7 @@ sub spawn {
 sub become {
     my @words = @_;
     local $SIG{__WARN__} = sub { };
-    exec {$words[0]} @words or print {*STDERR} "grove: $words[0] can't be executed: $!\n";
+    exec {$words[0]} @words or print {*STDERR} "grove: $words[0] cannot be executed: $!\n";
     return $! == POSIX::ENOENT() ? 127 : 126;
 }
 

@@ -88,7 +88,7 @@ public abstract class ConnectedCommand extends BaseCommand {
         if (source() instanceof GroveCli program && program.folders() != null) {
             return program.folders().histories();
         }
-        throw wrongUsage("this program does not contain the server, and can't replay the past");
+        throw wrongUsage("this build does not include the server, so it cannot replay history");
     }
 
     /** The absolute path, which calls of {@code GroveAdmin} need, of a path that is relative to the client's root. */

@@ -43,28 +43,28 @@ public final class ConnectionOptions {
     @Option(
             names = "--servers",
             paramLabel = "HOST:PORT,...",
-            description = "Members to connect to. A root may follow, as in a:4101,b:4101/billing: paths of znodes are"
-                    + " relative to it. Default: $GROVE_SERVERS, or " + DEFAULT_SERVERS,
+            description = "The members to connect to. A root (chroot) may follow, as in a:4101,b:4101/billing; znode"
+                    + " paths are then relative to it. Default: $GROVE_SERVERS, or " + DEFAULT_SERVERS,
             converter = Servers.class)
     private @Nullable ClientConfig servers;
 
     @Option(
             names = "--context",
             paramLabel = "NAME",
-            description = "A connection that 'grove context add' has saved; flags replace its values. Default:"
-                    + " $GROVE_CONTEXT, or the one in use")
+            description = "A connection saved by 'grove context add'; other options override its values. Default:"
+                    + " $GROVE_CONTEXT, or the current context")
     private @Nullable String context;
 
     @Option(
             names = "--zone",
             paramLabel = "NAME",
-            description = "Prefer the members of this zone. Default: $GROVE_ZONE")
+            description = "Prefers the members in this zone. Default: $GROVE_ZONE")
     private @Nullable String zone;
 
     @Option(
             names = "--timeout",
             paramLabel = "TIME",
-            description = "Time limit of one operation, such as 500ms, 10s or 1m. Default: ${DEFAULT-VALUE}",
+            description = "Timeout for each operation, such as 500ms, 10s or 1m. Default: ${DEFAULT-VALUE}",
             converter = Time.class,
             defaultValue = "10s")
     private Duration timeout = Duration.ofSeconds(10);
@@ -72,7 +72,7 @@ public final class ConnectionOptions {
     @Option(
             names = "--wait",
             paramLabel = "TIME",
-            description = "While no member listens: wait for one, at most this time. Default: fail immediately",
+            description = "How long to wait for a member to accept connections. Default: fail immediately",
             converter = Time.class)
     private @Nullable Duration waiting;
 
@@ -82,16 +82,15 @@ public final class ConnectionOptions {
     @Option(
             names = "--auth",
             paramLabel = "SCHEME:PROOF",
-            description =
-                    "Your credentials, such as digest:user:password; may be repeated. Default: $GROVE_AUTH, or none."
-                            + " Prefer the variable: others on this machine can read the arguments of a process",
+            description = "Credentials, such as digest:user:password; may be repeated. Default: $GROVE_AUTH, which is"
+                    + " safer because other users of this machine can see a process's arguments",
             converter = Texts.CredentialText.class)
     private @Nullable List<Credential> credentials;
 
     @Option(
             names = "--auth-file",
             paramLabel = "FILE",
-            description = "A file with your credentials, one per line. Default: $GROVE_AUTH_FILE, or none")
+            description = "A file with credentials, one per line. Default: $GROVE_AUTH_FILE")
     private @Nullable Path credentialsFile;
 
     @Mixin
@@ -154,7 +153,7 @@ public final class ConnectionOptions {
         }
         String credential = Connection.withoutQuotes(variables.getOrDefault("GROVE_AUTH", ""));
         if (credentials == null && credentialsFile == null && !credential.equals(credential.stripTrailing())) {
-            doubts.add("GROVE_AUTH ends with a space or a line end, which counts as a part of the password");
+            doubts.add("GROVE_AUTH ends with a space or newline, which is treated as part of the password");
         }
         return doubts;
     }
@@ -286,7 +285,7 @@ public final class ConnectionOptions {
             if (has(option)
                     && option.getValue() instanceof Path file
                     && file.toString().isEmpty()) {
-                throw wrongUsage(option.longestName() + " is empty; it takes the name of a file");
+                throw wrongUsage(option.longestName() + " is empty; it requires a file name");
             }
         }
     }
@@ -295,7 +294,8 @@ public final class ConnectionOptions {
     public ClientConfig configWithoutSession() {
         ClientConfig config = clientConfig();
         if (needsSession(config)) {
-            throw wrongUsage("this command opens no session, so it takes only one credential, of the scheme digest");
+            throw wrongUsage(
+                    "this command opens no session, so it accepts only one credential, with the scheme digest");
         }
         return config;
     }
@@ -316,7 +316,7 @@ public final class ConnectionOptions {
 
     private @Nullable List<Credential> identity() {
         if (credentials != null && credentialsFile != null) {
-            throw wrongUsage("--auth and --auth-file exclude each other");
+            throw wrongUsage("--auth and --auth-file are mutually exclusive");
         }
         List<Credential> given = credentialsFile != null
                 ? null

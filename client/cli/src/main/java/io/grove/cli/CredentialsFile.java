@@ -41,12 +41,12 @@ public final class CredentialsFile {
                 throw new IllegalArgumentException(where + e.getMessage(), e);
             }
             if (text.equals(bare) && !lines.get(i).endsWith(bare)) {
-                warnings.accept(
-                        where + "the space at the end is ignored; if the password has it, put the line in quotes");
+                warnings.accept(where + "the trailing space is ignored; if it is part of the password, put the line in"
+                        + " quotes");
             }
         }
         if (credentials.isEmpty()) {
-            throw new IllegalArgumentException(file + " has no credentials, such as a line digest:user:password");
+            throw new IllegalArgumentException(file + " has no credentials; add a line such as digest:user:password");
         }
         return List.copyOf(credentials);
     }
@@ -55,16 +55,16 @@ public final class CredentialsFile {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(BYTES_MAX + 1);
             if (bytes.length > BYTES_MAX) {
-                throw new IOException("it has more than 1 MiB");
+                throw new IOException("it is larger than 1 MiB");
             }
             return SavedText.of(bytes);
         } catch (CharacterCodingException e) {
-            throw new IllegalArgumentException(file + " is not text in UTF-8", e);
+            throw new IllegalArgumentException(file + " is not UTF-8 text", e);
         } catch (IOException e) {
             String why = e instanceof NoSuchFileException
                     ? "there is no such file"
                     : e instanceof AccessDeniedException ? "permission denied" : e.getMessage();
-            throw new IllegalArgumentException("can't read credentials from " + file + ": " + why, e);
+            throw new IllegalArgumentException("cannot read credentials from " + file + ": " + why, e);
         }
     }
 }

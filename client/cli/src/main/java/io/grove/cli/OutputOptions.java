@@ -19,8 +19,9 @@ public final class OutputOptions {
         @Option(
                 names = {"-o", "--output"},
                 paramLabel = "FORMAT",
-                description = "text; json, one object per line; yaml, one document for each object; or value, only the"
-                        + " bare data, path or number. Default: text")
+                description =
+                        "text, json (one object per line), yaml (one document per object) or value (only the data,"
+                                + " path or number). Default: text")
         private @Nullable OutputFormat format;
 
         @Option(names = "--json", description = "The same as --output json.")

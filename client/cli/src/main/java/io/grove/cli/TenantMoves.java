@@ -33,7 +33,7 @@ public interface TenantMoves {
     /** The same with options, which an implementation need not support. */
     default Arrival move(ClientConfig source, ClientConfig destination, Options options) throws InterruptedException {
         if (options.isDryRun()) {
-            throw new GroveException(GroveException.Reason.UNIMPLEMENTED, "this program has no dry run");
+            throw new GroveException(GroveException.Reason.UNIMPLEMENTED, "this build does not support a dry run");
         }
         return move(source, destination);
     }

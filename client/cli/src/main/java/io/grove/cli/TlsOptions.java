@@ -10,29 +10,29 @@ final class TlsOptions {
     @Option(
             names = "--tls-ca",
             paramLabel = "FILE",
-            description = "Connect with TLS to members whose certificate comes from an authority in this file: PEM,"
-                    + " DER, PKCS #12 or JKS. Default: $GROVE_TLS_CA, or plain text")
+            description = "Connects with TLS and trusts the CAs in this file (PEM, DER, PKCS #12 or JKS). Default:"
+                    + " $GROVE_TLS_CA, or no TLS")
     private @Nullable Path tlsAuthority;
 
     @Option(
             names = "--tls-cert",
             paramLabel = "FILE",
-            description = "Certificate to show to members, or a key store. Default: $GROVE_TLS_CERT, or none")
+            description = "The client certificate or key store. Default: $GROVE_TLS_CERT")
     private @Nullable Path tlsCertificate;
 
-    @Option(names = "--tls-key", paramLabel = "FILE", description = "Its private key. Default: $GROVE_TLS_KEY")
+    @Option(names = "--tls-key", paramLabel = "FILE", description = "The client's private key. Default: $GROVE_TLS_KEY")
     private @Nullable Path tlsKey;
 
     @Option(
             names = "--tls-ca-password-file",
             paramLabel = "FILE",
-            description = "Has the password of a trust store. Default: $GROVE_TLS_CA_PASSWORD_FILE")
+            description = "A file with the trust store's password. Default: $GROVE_TLS_CA_PASSWORD_FILE")
     private @Nullable Path tlsAuthorityPassword;
 
     @Option(
             names = "--tls-key-password-file",
             paramLabel = "FILE",
-            description = "Has the password of an encrypted key, or of a key store, which then needs no --tls-key."
+            description = "A file with the password of the encrypted key or key store. A key store needs no --tls-key."
                     + " Default: $GROVE_TLS_KEY_PASSWORD_FILE")
     private @Nullable Path tlsKeyPassword;
 
@@ -50,16 +50,16 @@ final class TlsOptions {
         Path ofKey = variables.orVariable(tlsKeyPassword, "GROVE_TLS_KEY_PASSWORD_FILE");
         key = key == null && ofKey != null ? certificate : key;
         if (ofKey != null && key == null) {
-            throw new IllegalArgumentException("--tls-key-password-file is of no use without --tls-cert");
+            throw new IllegalArgumentException("--tls-key-password-file requires --tls-cert");
         }
         if (ofAuthority != null && authority == null) {
-            throw new IllegalArgumentException("--tls-ca-password-file is of no use without --tls-ca");
+            throw new IllegalArgumentException("--tls-ca-password-file requires --tls-ca");
         }
         if ((certificate == null) != (key == null)) {
-            throw new IllegalArgumentException("--tls-cert and --tls-key are given together");
+            throw new IllegalArgumentException("--tls-cert and --tls-key must be given together");
         }
         if (authority == null && certificate != null) {
-            throw new IllegalArgumentException("--tls-cert is of no use without --tls-ca");
+            throw new IllegalArgumentException("--tls-cert requires --tls-ca");
         }
         return authority == null ? null : new ClientTls(authority, certificate, key, ofAuthority, ofKey);
     }

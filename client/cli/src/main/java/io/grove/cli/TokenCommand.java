@@ -59,10 +59,10 @@ final class TokenCommand implements TokenSource {
             process.getOutputStream().close(); // The standard input may have data for the command of Grove.
             byte[] printed = printed(process);
             if (printed.length > BYTES_MAX) {
-                throw new IOException("the token command has printed more than 64 KiB");
+                throw new IOException("the token command printed more than 64 KiB");
             }
             if (process.waitFor() != 0) {
-                throw new IOException("the token command has ended with exit code " + process.exitValue());
+                throw new IOException("the token command exited with code " + process.exitValue());
             }
             return SavedText.orLatin1(printed);
         } finally {
@@ -81,7 +81,7 @@ final class TokenCommand implements TokenSource {
         try {
             return reading.get();
         } catch (ExecutionException e) {
-            throw new IOException("can't read the output of the token command", e);
+            throw new IOException("cannot read the output of the token command", e);
         }
     }
 

@@ -20,7 +20,7 @@ final class TokenOptions {
     @Option(
             names = "--token-file",
             paramLabel = "FILE",
-            description = "A file with your token (JWT), which is read again for each use. Default: $GROVE_TOKEN_FILE")
+            description = "A file with a token (JWT), which is read again for each use. Default: $GROVE_TOKEN_FILE")
     private @Nullable Path file;
 
     @Option(
@@ -50,13 +50,13 @@ final class TokenOptions {
     private TokenSource ofFlags(boolean hasCredentials) {
         if (hasCredentials || (file != null && command != null)) {
             throw new IllegalArgumentException(
-                    "--token-file, --token-command, --auth and --auth-file exclude each other");
+                    "--token-file, --token-command, --auth and --auth-file are mutually exclusive");
         }
         if (file != null) {
             return ofFile(file);
         }
         if (command == null || command.isBlank()) {
-            throw new IllegalArgumentException("--token-command is empty; it takes a command that prints a token");
+            throw new IllegalArgumentException("--token-command is empty; it requires a command that prints a token");
         }
         return new TokenCommand(command);
     }
@@ -69,7 +69,7 @@ final class TokenOptions {
             return null;
         }
         if (set.size() > 1) {
-            throw new IllegalArgumentException(String.join(" and ", set) + " exclude each other");
+            throw new IllegalArgumentException(String.join(" and ", set) + " are mutually exclusive");
         }
         return set.contains(FILE)
                 ? ofFile(UserPath.of(value(variables, FILE)))

@@ -81,10 +81,10 @@ class CliTlsTest {
                 .isEqualTo(2);
         assertThat(err)
                 .isEqualToIgnoringNewLines(
-                        "grove: --tls-cert and --tls-key are given together" + " (see 'grove get --help')");
+                        "grove: --tls-cert and --tls-key must be given together" + " (see 'grove get --help')");
         assertThat(run(new String[] {"--tls-cert", certificate(), "--tls-key", key()}, "status"))
                 .isEqualTo(2);
-        assertThat(err).contains("--tls-cert is of no use without --tls-ca").hasLineCount(1);
+        assertThat(err).contains("--tls-cert requires --tls-ca").hasLineCount(1);
     }
 
     private String ca() {

@@ -81,7 +81,7 @@ class ContextCommandTest {
 
         config("--json", "--auth-file", file.toString());
 
-        assertThat(err.toString()).startsWith("{").contains("the space at the end is ignored");
+        assertThat(err.toString()).startsWith("{").contains("the trailing space is ignored");
     }
 
     @Test
@@ -101,7 +101,7 @@ class ContextCommandTest {
         assertThat(config("--context", "sso", "--auth", "digest:a:b").identity().token())
                 .isEmpty();
         assertThatThrownBy(() -> config("--auth", "digest:a:b", "--token-file", "x"))
-                .hasMessageContaining("exclude each other");
+                .hasMessageContaining("are mutually exclusive");
         assertThatThrownBy(() -> config("--token-file", "")).hasMessageContaining("--token-file is empty");
         assertThatThrownBy(() -> config("--token-command", " ")).hasMessageContaining("--token-command is empty");
     }
@@ -119,7 +119,7 @@ class ContextCommandTest {
                         .token())
                 .isEqualTo("of.the.file");
         assertThatThrownBy(() -> new TokenOptions().source(false, Map.of("GROVE_TOKEN_FILE", "x", "GROVE_AUTH", "y")))
-                .hasMessage("GROVE_TOKEN_FILE and GROVE_AUTH exclude each other");
+                .hasMessage("GROVE_TOKEN_FILE and GROVE_AUTH are mutually exclusive");
     }
 
     @Test
@@ -147,7 +147,7 @@ class ContextCommandTest {
     void whatIsWrongIsSaidInOneLine() {
         assertThat(run("context", "add", "a b", "--servers", "a:1")).isEqualTo(1);
         assertThat(err.toString())
-                .startsWith("grove: BAD_CONTEXT: the name of a context")
+                .startsWith("grove: BAD_CONTEXT: a context name")
                 .hasLineCount(1);
         assertThat(run("context", "add", "a", "--servers", "a:1", "--tls-ca", "none"))
                 .isEqualTo(1);
@@ -159,7 +159,7 @@ class ContextCommandTest {
         assertThat(run("context", "remove", "a")).isZero();
         assertThat(run("context", "ls")).isZero();
         assertThatThrownBy(() -> config("--auth", "digest:a:b", "--auth-file", "x"))
-                .hasMessage("--auth and --auth-file exclude each other");
+                .hasMessage("--auth and --auth-file are mutually exclusive");
         assertThatThrownBy(() -> config("--auth-file", folder + "/x")).hasMessageContaining("there is no such file");
     }
 }

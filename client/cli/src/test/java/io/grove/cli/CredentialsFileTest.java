@@ -47,6 +47,6 @@ class CredentialsFileTest {
         assertThatThrownBy(() -> read("digest:ann:pw\nann:secret"))
                 .hasMessageContaining("auth, line 2: ")
                 .hasMessageNotContaining("secret");
-        assertThatThrownBy(() -> read("x".repeat(2 << 20))).hasMessageEndingWith("more than 1 MiB");
+        assertThatThrownBy(() -> read("x".repeat(2 << 20))).hasMessageEndingWith("larger than 1 MiB");
     }
 }

@@ -76,7 +76,7 @@ class EditCommandTest {
         assertThat(EditCommand.editor(environment)).containsExactly(environment.get("EDITOR"), "--wait");
         environment.put("VISUAL", editor("exit 3").toString());
         assertThat(edit("/a b")).isEqualTo(1);
-        assertThat(err.toString()).contains("the editor has ended with exit code 3");
+        assertThat(err.toString()).contains("the editor exited with code 3");
         environment.put("VISUAL", "no-such-editor -x");
         assertThat(edit("/a b")).isEqualTo(127);
         // The data may be secret.

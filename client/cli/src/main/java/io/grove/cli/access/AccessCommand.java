@@ -20,8 +20,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "access",
         description = {
-            "Closes and opens subtrees, and prints the policy. Changes need ADMIN on /zookeeper.",
-            "At and below a closed path, a request needs a grant of 'grove role', and also what the lists demand."
+            "Manages closed paths and prints the access policy. Changes require ADMIN on /zookeeper.",
+            "At and below a closed path, a request needs both a role's grant ('grove role') and the ACL's permission."
         },
         subcommands = {AccessCommand.Close.class, AccessCommand.Open.class, AccessCommand.Show.class})
 public final class AccessCommand {
@@ -34,16 +34,16 @@ public final class AccessCommand {
     /** Closes a subtree to all callers without a grant. */
     @Command(
             name = "close",
-            description = "Closes a subtree to all callers without a grant. Refused while everyone has ADMIN on"
-                    + " /zookeeper, or if you would lose it.")
+            description = "Closes a subtree to all clients without a grant. Rejected if everyone has ADMIN on"
+                    + " /zookeeper, or if you would lose that permission.")
     static final class Close extends PolicyCommand {
-        @Parameters(index = "0", paramLabel = "PATH", description = "The top of a subtree, which need not exist.")
+        @Parameters(index = "0", paramLabel = "PATH", description = "The root of the subtree, which need not exist.")
         private String path = "";
 
         @Option(
                 names = "--report",
-                description = "Refuses nothing, also if the path was closed; 'grove audit --refused' names the"
-                        + " callers that lack a grant.")
+                description = "Only reports, even if the path was closed: 'grove audit --refused' lists the clients"
+                        + " without a grant.")
         private boolean isReport;
 
         @Override
@@ -55,7 +55,7 @@ public final class AccessCommand {
                     fields(path, mode),
                     path
                             + (isReport
-                                    ? " is not closed; 'grove audit --refused' names who lacks a grant"
+                                    ? " is not closed; 'grove audit --refused' lists the clients without a grant"
                                     : " is closed"));
             if (isReport) {
                 warnIfUnprotected(admin, output());
@@ -67,9 +67,9 @@ public final class AccessCommand {
     /** Ends the closing or the report mode of a path. */
     @Command(
             name = "open",
-            description = "Ends the closing or the report mode of a path. Closed paths above and below it stay closed.")
+            description = "Opens a closed path, or ends its report mode. Closed paths above and below it stay closed.")
     static final class Open extends PolicyCommand {
-        @Parameters(index = "0", paramLabel = "PATH", description = "The top of a subtree, which need not exist.")
+        @Parameters(index = "0", paramLabel = "PATH", description = "The root of the subtree, which need not exist.")
         private String path = "";
 
         @Override
@@ -87,8 +87,8 @@ public final class AccessCommand {
     /** Prints the policy. */
     @Command(
             name = "show",
-            description = "Prints the policy. With --output yaml or json it prints a file for 'grove apply'."
-                    + " Needs the duty observe; an owner sees the part of its tenants.")
+            description = "Prints the access policy. With --output yaml or json, prints a file for 'grove apply'."
+                    + " Requires the observe duty; a tenant's owner sees only that tenant's part.")
     static final class Show extends PolicyCommand {
 
         @Override

@@ -31,11 +31,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "apply",
         description = {
-            "Brings znodes into the state that a file describes, in YAML or JSON, and prints what it changes:"
-                    + " + created, ~ set, - deleted. 'grove tree PATH --output yaml' prints such a file.",
-            "All changes take effect in one step. They are refused when another client changes the same znodes"
-                    + " meanwhile. Access control lists that the file names may be set in steps of their own; all"
-                    + " others stay as they are.",
+            "Applies a YAML or JSON file that describes znodes or the access policy. Prints each change: +"
+                    + " created, ~ set, - deleted. 'grove tree PATH --output yaml' prints such a file.",
+            "The changes are applied atomically, and are rejected if another client changes the same znodes"
+                    + " concurrently. ACLs in the file may be set in separate steps; other ACLs are unchanged.",
             "A file with the field 'access' describes the policy instead: users, roles, closed paths and tenants."
                     + " 'grove access show --output yaml' prints such a file."
         })
@@ -44,7 +43,7 @@ public final class ApplyCommand extends ConnectedCommand {
             names = {"-f", "--file"},
             required = true,
             paramLabel = "FILE",
-            description = "The file; - reads the standard input.")
+            description = "The file; - means standard input.")
     private Path file = Path.of("");
 
     @Option(names = "--dry-run", description = "Changes nothing, and prints what would change.")
@@ -52,20 +51,20 @@ public final class ApplyCommand extends ConnectedCommand {
 
     @Option(
             names = "--prune",
-            description = "Deletes what the file does not describe below its paths, except for ephemerals and znodes"
-                    + " with a time to live. Refused if you may not read everything there."
-                    + " Of a policy: removes what the sections of the file do not name.")
+            description =
+                    "Deletes the znodes below the file's paths that it does not describe, except ephemeral and TTL"
+                            + " znodes; you must be allowed to read them all. For a policy, removes the entries that"
+                            + " the file's sections omit.")
     private boolean isPruning;
 
     @Option(
             names = "--acl",
             paramLabel = "ACL",
-            description = "Access control list of created znodes for which the file has none. Default: everyone"
-                    + " may do everything",
+            description = "The ACL for new znodes that have none in the file. Default: world:anyone:rwcda",
             converter = Texts.AclText.class)
     private @Nullable Acl acl;
 
-    @Option(names = "--in-parts", description = "Commits changes that are too large for one step piece by piece.")
+    @Option(names = "--in-parts", description = "Uses several commits if the changes are too large for one.")
     private boolean isInParts;
 
     @Mixin
@@ -88,7 +87,7 @@ public final class ApplyCommand extends ConnectedCommand {
             Description znodes = Description.of(documents, text.length());
             return () -> apply(znodes);
         } catch (CharacterCodingException e) {
-            throw wrongUsage(file + " is not text in UTF-8");
+            throw wrongUsage(file + " is not UTF-8 text");
         } catch (IllegalArgumentException e) {
             throw wrongUsage(file + ": " + e.getMessage());
         }

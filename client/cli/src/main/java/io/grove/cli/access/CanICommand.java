@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 /** {@code grove can-i}: whether an operation would be allowed, and why. */
 @Command(
         name = "can-i",
-        description = "Says whether an operation would be allowed, and which role or list decides.",
+        description = "Checks whether an operation is allowed, and which role or ACL decides.",
         footer = {"", "Exit codes: 0 yes, 8 no; others as for all commands."})
 public final class CanICommand extends PolicyCommand {
     /** Exit code: the answer is no. A question that is refused ends with 1. */
@@ -30,8 +30,9 @@ public final class CanICommand extends PolicyCommand {
     @Parameters(
             index = "0",
             paramLabel = "ACTION",
-            description = "With PATH: read, write, create, delete, or admin (to set the list). Without: a duty,"
-                    + " which is observe, members, sessions, backup or quotas.")
+            description =
+                    "With PATH: read, write, create, delete or admin (set the ACL). Without PATH, a duty: observe,"
+                            + " members, sessions, backup or quotas.")
     private String action = "";
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "PATH", description = "The znode, which need not exist.")
@@ -41,8 +42,8 @@ public final class CanICommand extends PolicyCommand {
             names = "--as",
             paramLabel = "IDENTITY",
             converter = Texts.IdentityText.class,
-            description = "Asks about a client with this identity, such as user:NAME; may be repeated. Needs the duty"
-                    + " observe. Default: you")
+            description = "Checks a client with this identity, such as user:NAME; may be repeated. Requires the observe"
+                    + " duty. Default: your identities")
     private List<Identity> identities = List.of();
 
     @Override
@@ -70,7 +71,8 @@ public final class CanICommand extends PolicyCommand {
         if (duty.isPresent() && path == null) {
             return admin.checkDuty(duty.get(), identities);
         }
-        throw wrongUsage("ask for read, write, create, delete or admin with a path, or for observe, members, sessions,"
-                + " backup or quotas without one");
+        throw wrongUsage(
+                "ACTION must be read, write, create, delete or admin with a path, or observe, members, sessions,"
+                        + " backup or quotas without one");
     }
 }

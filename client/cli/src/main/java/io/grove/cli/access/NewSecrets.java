@@ -33,8 +33,9 @@ abstract class NewSecrets extends PolicyCommand {
 
     @Option(
             names = "--folder",
-            paramLabel = "FOLDER",
-            description = "Prints no secret, but writes the new file NAME.auth there, for --auth-file.")
+            paramLabel = "DIR",
+            description = "Writes the secret to the new file NAME.auth in this directory, for --auth-file, instead of"
+                    + " printing it.")
     private @Nullable Path folder;
 
     /** Applies some edits, and gives each user a new secret in the same step. */
@@ -65,7 +66,7 @@ abstract class NewSecrets extends PolicyCommand {
         } catch (GroveException e) {
             if (UNKNOWN.contains(e.reason()) && !users.isEmpty()) {
                 print(secrets);
-                output().incomplete("keep the secrets: they are valid if 'grove user list' shows their ids");
+                output().incomplete("keep the secrets: they are valid if 'grove user list' shows their IDs");
             } else {
                 delete(files);
             }
@@ -76,7 +77,7 @@ abstract class NewSecrets extends PolicyCommand {
         }
         print(secrets);
         if (folder == null) {
-            output().remark("A secret is shown only once. Clients give it as a password: digest:NAME:SECRET");
+            output().remark("A secret is shown only once. Clients use it as a password: digest:NAME:SECRET");
         }
     }
 
@@ -85,7 +86,7 @@ abstract class NewSecrets extends PolicyCommand {
         try {
             Files.createDirectories(folder, OwnerOnly.folder());
         } catch (IOException e) {
-            throw wrongUsage(folder + " is no folder, and could not be created");
+            throw wrongUsage(folder + " is not a directory, and could not be created");
         }
         List<Path> files = new ArrayList<>();
         try {

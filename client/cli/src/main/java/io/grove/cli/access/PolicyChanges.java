@@ -38,8 +38,8 @@ final class PolicyChanges {
         if (steps.size() > EDITS_MAX) {
             throw new GroveException(
                     Reason.TOO_LARGE,
-                    "the file needs " + steps.size() + " edits, and one change has at most " + EDITS_MAX
-                            + ": apply the policy from several files");
+                    "the file needs " + steps.size() + " edits, but one change is limited to " + EDITS_MAX
+                            + "; split the policy into several files");
         }
         if (!isDryRun && !steps.isEmpty()) {
             PolicyCommand.await(admin.changePolicy(

@@ -42,8 +42,8 @@ abstract class PolicyCommand extends SessionsCommand.AdminCommand {
         try {
             if (await(admin.checkPermission(Permission.ADMIN, "/zookeeper", List.of(Identity.ANYONE)))
                     .isAllowed()) {
-                output.remark("every client is an administrator, and can change the policy and the secrets of users;"
-                        + " 'grove acl set /zookeeper' restricts that");
+                output.remark("every client is an administrator, and can change the policy and users' secrets; restrict"
+                        + " this with 'grove acl set /zookeeper'");
             }
         } catch (GroveException e) {
             // The change is done, and the exit code has to say so.

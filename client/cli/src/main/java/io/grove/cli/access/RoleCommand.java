@@ -22,9 +22,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "role",
         description = {
-            "Gives roles their grants, duties and members. Changes need ADMIN on /zookeeper.",
-            "The owners of a tenant manage its roles: those named TENANT.* that give nothing outside of its root.",
-            "Grants matter at and below the paths of 'grove access close'. They never override an access control list."
+            "Manages roles with their grants, duties and members. Changes require ADMIN on /zookeeper.",
+            "A tenant's owners can manage the roles named TENANT.* that grant nothing outside the tenant's root.",
+            "Grants apply at and below closed paths ('grove access close'). They never override an ACL."
         },
         subcommands = {
             RoleCommand.Grant.class,
@@ -90,14 +90,14 @@ public final class RoleCommand {
             name = "grant",
             description = "Sets the permissions of a role at and below a path. Adds the role if it is missing.")
     static final class Grant extends OfRole {
-        @Parameters(index = "1", paramLabel = "PATH", description = "The top of a subtree, which need not exist.")
+        @Parameters(index = "1", paramLabel = "PATH", description = "The root of the subtree, which need not exist.")
         private String path = "";
 
         @Parameters(
                 index = "2",
                 paramLabel = "PERMISSIONS",
-                description = "Some of r(ead), w(rite), c(reate), d(elete) and a(dmin), such as rw. They"
-                        + " replace those of the role at this path.")
+                description = "Any of r(ead), w(rite), c(reate), d(elete) and a(dmin), such as rw. They replace the"
+                        + " role's permissions at this path.")
         private String letters = "";
 
         @Override
@@ -113,9 +113,11 @@ public final class RoleCommand {
     }
 
     /** Removes the grant of a role at a path. */
-    @Command(name = "revoke", description = "Removes the grant of a role at a path. Its grants above and below stay.")
+    @Command(
+            name = "revoke",
+            description = "Removes a role's grant at a path. Its grants above and below that path remain.")
     static final class Revoke extends OfRole {
-        @Parameters(index = "1", paramLabel = "PATH", description = "The top of a subtree, which need not exist.")
+        @Parameters(index = "1", paramLabel = "PATH", description = "The root of the subtree, which need not exist.")
         private String path = "";
 
         @Override
@@ -153,7 +155,7 @@ public final class RoleCommand {
     }
 
     /** Adds members to a role. */
-    @Command(name = "bind", description = "Adds members to a role. 'grant' or 'duties' must have added the role.")
+    @Command(name = "bind", description = "Adds members to a role. Create the role first with 'grant' or 'duties'.")
     static final class Bind extends OfMembers {
         @Override
         protected int run(GroveAdmin admin) {
@@ -164,7 +166,7 @@ public final class RoleCommand {
     /** Removes members from a role. */
     @Command(
             name = "unbind",
-            description = "Removes members from a role. Their streams end, and their sessions continue on new ones.")
+            description = "Removes members from a role. Their clients reconnect and keep their sessions.")
     static final class Unbind extends OfMembers {
         @Override
         protected int run(GroveAdmin admin) {
@@ -181,8 +183,8 @@ public final class RoleCommand {
                 arity = "1..*",
                 split = ",",
                 paramLabel = "DUTY",
-                description = "observe (sessions, top, audit, the policy), members, sessions (to kill them),"
-                        + " backup (which contains all data), quotas; or none.")
+                description = "observe (see sessions, top, audit and the policy), members, sessions (kill them), backup"
+                        + " (read all data), quotas, or none.")
         private List<String> words = List.of();
 
         @Override
@@ -203,7 +205,7 @@ public final class RoleCommand {
     @Command(
             name = "list",
             aliases = "ls",
-            description = "Prints the roles. Needs the duty observe; an owner sees those of its tenants.")
+            description = "Lists the roles. Requires the observe duty; a tenant's owner sees only that tenant's roles.")
     static final class Ls extends PolicyCommand {
 
         @Override

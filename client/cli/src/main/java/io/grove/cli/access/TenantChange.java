@@ -36,32 +36,35 @@ abstract class TenantChange extends NewSecrets {
             names = "--owner",
             paramLabel = "MEMBER",
             converter = Texts.IdentityText.class,
-            description = "An owner, as for 'grove role bind'; repeat it for several. A missing user:NAME is added,"
-                    + " and its secret is printed once.")
+            description = "An owner, as for 'grove role bind'; may be repeated. A user:NAME that does not exist is"
+                    + " added, and its secret is printed once.")
     private List<Identity> owners = new ArrayList<>();
 
-    @Option(names = "--bytes", paramLabel = "SIZE", description = "Bytes of data, names and lists, such as 200MiB.")
+    @Option(
+            names = "--bytes",
+            paramLabel = "SIZE",
+            description = "Size limit for data, names and ACLs, such as 200MiB.")
     private @Nullable String bytes;
 
-    @Option(names = "--znodes", paramLabel = "N", description = "Znodes, the root included.")
+    @Option(names = "--znodes", paramLabel = "N", description = "Znode limit, including the root.")
     private @Nullable String znodes;
 
-    @Option(names = "--sessions", paramLabel = "N", description = "Sessions in the ensemble.")
+    @Option(names = "--sessions", paramLabel = "N", description = "Session limit for the whole ensemble.")
     private @Nullable String sessions;
 
-    @Option(names = "--watches", paramLabel = "N", description = "Watches at each member.")
+    @Option(names = "--watches", paramLabel = "N", description = "Watch limit per member.")
     private @Nullable String watches;
 
     @Option(
             names = "--requests",
             paramLabel = "N/s",
-            description = "Requests at each member, and writes in the ensemble, such as 5000/s.")
+            description = "Rate limit for requests per member and for writes per ensemble, such as 5000/s.")
     private @Nullable String requests;
 
     @Option(
             names = "--burst",
             paramLabel = "N",
-            description = "Requests that pass at once after a pause. Default: those of one second")
+            description = "Requests allowed in a burst after a pause. Default: one second's worth")
     private @Nullable String burst;
 
     final String name() {
@@ -119,16 +122,18 @@ abstract class TenantChange extends NewSecrets {
             for (TenantUsage usage : await(admin.tenants())) {
                 if (usage.tenant().name().equals(name)) {
                     if (isAdopted && usage.znodes() > 1) {
-                        output().remark(usage.tenant().root() + " exists, with znodes " + usage.znodes() + " and bytes "
-                                + TenantLimit.BYTES.amount(usage.bytes()) + ". Its clients need a grant of a role:"
-                                + " 'grove audit --refused' names those without one");
+                        output().remark(usage.tenant().root() + " already exists; znodes: " + usage.znodes()
+                                + ", bytes: "
+                                + TenantLimit.BYTES.amount(usage.bytes())
+                                + ". Its clients need a role's grant; 'grove audit --refused' lists the clients"
+                                + " without one");
                     }
                     new TenantReport(List.of(usage)).excesses().forEach(output()::warning);
                 }
             }
         } catch (GroveException e) {
             // The change is done, and the exit code has to say so.
-            output().warning("could not compare the use of the tenant with its limits: " + e.getMessage());
+            output().warning("could not compare the tenant's usage with its limits: " + e.getMessage());
         }
     }
 
@@ -136,18 +141,21 @@ abstract class TenantChange extends NewSecrets {
     @Command(
             name = "add",
             description = {
-                "Adds a tenant in one step: creates or adopts its root, closes it, gives the role NAME.owner all"
-                        + " permissions there, and sets the limits.",
-                "A limit that is not named does not apply."
+                "Adds a tenant. Atomically creates or adopts its root, makes it a closed path, grants the role"
+                        + " NAME.owner all permissions there, and sets the limits.",
+                "Limits that you omit do not apply."
             })
     static final class Add extends TenantChange {
-        @Option(names = "--root", paramLabel = "PATH", description = "The whole path of its subtree. Default: /NAME")
+        @Option(
+                names = "--root",
+                paramLabel = "PATH",
+                description = "The absolute path of the tenant's subtree. Default: /NAME")
         private @Nullable String root;
 
         @Option(
                 names = "--report",
                 description =
-                        "Does not close the root yet; 'grove audit --refused' names the callers that lack a grant.")
+                        "Leaves the root open for now; 'grove audit --refused' lists the clients without a grant.")
         private boolean isReport;
 
         @Override
@@ -174,7 +182,7 @@ abstract class TenantChange extends NewSecrets {
             if (policy.roles().containsKey(role) && !policy.rolesOf(tenant).containsKey(role)) {
                 throw new GroveException(
                         Reason.NODE_EXISTS,
-                        "the role " + role + " exists, and gives rights outside of " + tenant.root()
+                        "the role " + role + " exists, and grants permissions outside " + tenant.root()
                                 + ", which the owners would get; remove it, or choose another name");
             }
             if (isReport && policy.paths().get(tenant.root()) == PathMode.CLOSED) {
@@ -190,7 +198,7 @@ abstract class TenantChange extends NewSecrets {
                 output().remark(tenant.root() + " is not closed until 'grove access close " + tenant.root() + "'");
             }
             if (owners().isEmpty() && !policy.roles().containsKey(role)) {
-                output().remark("the tenant has no owner; 'grove tenant set " + name() + " --owner' names one");
+                output().remark("the tenant has no owner; set one with 'grove tenant set " + name() + " --owner'");
             }
         }
     }
@@ -209,13 +217,13 @@ abstract class TenantChange extends NewSecrets {
     /** Changes a tenant. */
     @Command(
             name = "set",
-            description = "Changes the limits that are named; 'none' removes a limit. --owner replaces all owners.")
+            description = "Changes a tenant's limits or owners. 'none' removes a limit; --owner replaces all owners.")
     static final class Change extends TenantChange {
         @Override
         protected int run(GroveAdmin admin) {
             Map<TenantLimit, Long> given = given();
             if (given.isEmpty() && owners().isEmpty()) {
-                throw wrongUsage("neither a limit nor an owner is given");
+                throw wrongUsage("give at least one limit or owner");
             }
             withPolicy(admin, policy -> {
                 Tenant before = TenantCommand.find(policy, name());

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 /** {@code grove tenant}: closed subtrees with owners and limits. */
 @Command(
         name = "tenant",
-        description = "Manages tenants: closed subtrees with owners and limits. Changes need ADMIN on /zookeeper.",
+        description = "Manages tenants: closed subtrees with owners and limits. Changes require ADMIN on /zookeeper.",
         subcommands = {
             TenantChange.Add.class,
             TenantChange.Change.class,
@@ -62,7 +62,8 @@ public final class TenantCommand {
     @Command(
             name = "remove",
             aliases = "rm",
-            description = "Removes a tenant and its roles. Its znodes and users stay, and its root stays closed.")
+            description =
+                    "Removes a tenant and its roles. Its znodes and users remain, and its root stays a closed path.")
     static final class Remove extends PolicyCommand {
         @Parameters(index = "0", paramLabel = "NAME", description = "The tenant.", converter = Texts.TenantName.class)
         private String name = "";
@@ -70,7 +71,7 @@ public final class TenantCommand {
         @Option(names = "--keep-roles", description = "Keeps its roles, so that its clients continue without limits.")
         private boolean isKeepingRoles;
 
-        @Option(names = "--open", description = "Opens its root: only the access control lists protect the znodes.")
+        @Option(names = "--open", description = "Opens its root, so that only ACLs protect the znodes.")
         private boolean isOpening;
 
         @Override

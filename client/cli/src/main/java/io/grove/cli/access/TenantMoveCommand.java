@@ -30,7 +30,7 @@ abstract class TenantMoveCommand extends ConnectedCommand {
     @Override
     public Integer call() throws InterruptedException {
         if (!(source() instanceof GroveCli program) || program.folders() == null) {
-            throw wrongUsage("this command runs only in the whole program, outside of its shell");
+            throw wrongUsage("this command requires the full distribution, and does not run in 'grove shell'");
         }
         try {
             return run(program.folders().tenantMoves(name, output()::remark));
@@ -64,7 +64,7 @@ abstract class TenantMoveCommand extends ConnectedCommand {
             name = "move",
             description = {
                 "Moves a tenant to another ensemble, with its znodes, roles, users and limits.",
-                "Its sessions end, and it is not served during the copy. Repeat the command after any failure."
+                "Its sessions are closed, and it is unavailable during the copy. After a failure, repeat the command."
             })
     static final class Move extends TenantMoveCommand {
         @Option(
@@ -77,13 +77,13 @@ abstract class TenantMoveCommand extends ConnectedCommand {
         @Option(names = "--dry-run", description = "Only checks, and lists the roles and users that would stay behind.")
         private boolean isDryRun;
 
-        @Option(names = "--leave-behind", description = "Moves the tenant although roles or users stay behind.")
+        @Option(names = "--leave-behind", description = "Moves the tenant even if roles or users stay behind.")
         private boolean mayLeaveBehind;
 
         @Override
         int run(TenantMoves moves) throws InterruptedException {
             if (context.isEmpty()) {
-                throw wrongUsage("--to is empty; it takes the name of a context");
+                throw wrongUsage("--to is empty; it requires a context name");
             }
             ClientConfig destination = reached(ownConnection().ofContext(context));
             TenantMoves.Options options = new TenantMoves.Options(isDryRun, mayLeaveBehind, output()::incomplete);
@@ -97,8 +97,8 @@ abstract class TenantMoveCommand extends ConnectedCommand {
     /** The first step. */
     @Command(
             name = "freeze",
-            description =
-                    "Stops serving a tenant, for its last backup. Ends its sessions, and all with ephemerals in it.")
+            description = "Stops serving a tenant before its final backup. Closes its sessions, and all sessions with"
+                    + " ephemeral znodes in its subtree.")
     static final class Freeze extends TenantMoveCommand {
         @Override
         int run(TenantMoves moves) {
@@ -112,7 +112,7 @@ abstract class TenantMoveCommand extends ConnectedCommand {
             name = "unfreeze",
             description = "Serves a frozen tenant again. Make sure that no other ensemble serves it.")
     static final class Unfreeze extends TenantMoveCommand {
-        @Option(names = "--force", description = "Also if 'grove tenant move' has frozen it.")
+        @Option(names = "--force", description = "Unfreezes it even if 'grove tenant move' froze it.")
         private boolean isForced;
 
         @Override
@@ -125,13 +125,12 @@ abstract class TenantMoveCommand extends ConnectedCommand {
     /** The second step. */
     @Command(
             name = "backup",
-            description = "Writes a backup of one tenant, without its ephemerals. Needs the duty backup.")
+            description = "Writes a backup of one tenant, without its ephemerals. Requires the backup duty.")
     static final class Backup extends TenantMoveCommand {
         @Parameters(
                 index = "1",
                 paramLabel = "FILE",
-                description =
-                        "A new file, a pipe, or - for the standard output. With .gz at its end, it is compressed.")
+                description = "A new file, a pipe, or - for standard output. A name ending in .gz is compressed.")
         private Path file = Path.of("");
 
         @Override
@@ -164,13 +163,13 @@ abstract class TenantMoveCommand extends ConnectedCommand {
     /** The third step. */
     @Command(
             name = "restore",
-            description =
-                    "Restores a tenant into a running ensemble that does not have it. Repeat it after any failure.")
+            description = "Restores a tenant into a running ensemble that does not have it. After a failure, repeat the"
+                    + " command.")
     static final class Restore extends TenantMoveCommand {
         @Parameters(
                 index = "1",
                 paramLabel = "FILE",
-                description = "A backup of the tenant or of its whole ensemble; - for the standard input.")
+                description = "A backup of the tenant or of its whole ensemble; - for standard input.")
         private Path file = Path.of("");
 
         @Override
@@ -179,7 +178,7 @@ abstract class TenantMoveCommand extends ConnectedCommand {
                 return print(moves.restore(file, reached(connection())), "here");
             } catch (IOException e) {
                 String why = e instanceof NoSuchFileException ? "there is no such file" : e.getMessage();
-                output().failure("UNREADABLE", file + " can't be read: " + why, Optional.empty());
+                output().failure("UNREADABLE", file + " cannot be read: " + why, Optional.empty());
                 return GroveCli.REFUSED;
             }
         }
@@ -190,13 +189,14 @@ abstract class TenantMoveCommand extends ConnectedCommand {
             name = "discard",
             description = {
                 "Deletes a tenant that has moved, or an incomplete copy, with its znodes, quotas and roles.",
-                "Its users stay, and its root stays closed."
+                "Its users remain, and its root stays a closed path."
             })
     static final class Discard extends TenantMoveCommand {
         @Option(
                 names = "--force",
                 description =
-                        "Also a frozen tenant without a finished move. Make sure that another ensemble serves it.")
+                        "Discards a frozen tenant even if its move did not finish. Make sure that another ensemble"
+                                + " serves it.")
         private boolean isForced;
 
         @Override

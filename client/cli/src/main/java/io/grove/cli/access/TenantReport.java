@@ -62,8 +62,8 @@ record TenantReport(List<TenantUsage> answers) {
         return USED.stream()
                 .filter(limit -> limit != TenantLimit.REQUESTS)
                 .filter(limit -> limit.in(tenant().limits()) > 0 && use(limit) > limit.in(tenant().limits()))
-                .map(limit -> "the tenant " + tenant().name() + " is beyond its limit on " + limit.word() + ", with "
-                        + cell(limit) + ": it keeps what it has, and gets no more")
+                .map(limit -> "the tenant " + tenant().name() + " exceeds its limit on " + limit.word() + ", with "
+                        + cell(limit) + "; it keeps what it has, but cannot add more")
                 .toList();
     }
 

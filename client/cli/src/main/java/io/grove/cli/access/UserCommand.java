@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 /** {@code grove user}: users and their secrets. */
 @Command(
         name = "user",
-        description = "Adds, lists and removes users, and rotates their secrets. Changes need ADMIN on /zookeeper.",
+        description = "Manages users and their secrets. Changes require ADMIN on /zookeeper.",
         subcommands = {
             UserCommand.Add.class,
             UserCommand.Ls.class,
@@ -36,7 +36,7 @@ public final class UserCommand {
     @Command(
             name = "add",
             description = {
-                "Adds users, and prints a generated secret for each. The ensemble gets only its hash.",
+                "Adds users, and prints a generated secret for each. The ensemble stores only the secret's hash.",
                 "A client with --auth digest:NAME:SECRET has the identity user:NAME."
             })
     static final class Add extends NewSecrets {
@@ -58,7 +58,7 @@ public final class UserCommand {
     @Command(
             name = "list",
             aliases = "ls",
-            description = "Prints the users, with their roles and the ids of their secrets. Needs the duty observe.")
+            description = "Lists the users with their roles and secret IDs. Requires the observe duty.")
     static final class Ls extends PolicyCommand {
 
         @Override
@@ -100,7 +100,7 @@ public final class UserCommand {
     /** Gives a user a new secret, and prints it. */
     @Command(
             name = "rotate",
-            description = "Gives a user a new secret, and prints it. The old one is valid until 'grove user"
+            description = "Adds a new secret to a user, and prints it. The old secret is valid until 'grove user"
                     + " retire'; a user has at most two.")
     static final class Rotate extends NewSecrets {
         @Parameters(index = "0", paramLabel = "NAME", description = "The user.", converter = Texts.Name.class)
@@ -115,7 +115,7 @@ public final class UserCommand {
     /** Removes a secret of a user. */
     @Command(
             name = "retire",
-            description = "Removes a secret of a user. The streams that have used it end with AUTH_FAILED.")
+            description = "Removes a user's secret. Connections that used it are closed with AUTH_FAILED.")
     static final class Retire extends PolicyCommand {
         @Parameters(index = "0", paramLabel = "NAME", description = "The user.", converter = Texts.Name.class)
         private String user = "";
@@ -124,14 +124,14 @@ public final class UserCommand {
                 index = "1",
                 arity = "0..1",
                 paramLabel = "ID",
-                description = "The id of the secret. Default: the older one of two")
+                description = "The secret's ID. Default: the older of the two secrets")
         private @Nullable String id;
 
         @Override
         protected int run(GroveAdmin admin) {
             String retired = id == null ? older(await(admin.policy())) : id;
             if (!retired.matches("[0-9a-f]{8}")) {
-                throw wrongUsage("the id of a secret has 8 hexadecimal digits, as 'grove user list' prints them");
+                throw wrongUsage("a secret's ID has 8 hexadecimal digits, as printed by 'grove user list'");
             }
             return change(
                     admin,
@@ -149,8 +149,8 @@ public final class UserCommand {
                 throw new GroveException(
                         Reason.BAD_ARGUMENTS,
                         "the user " + user
-                                + " has no older secret; 'grove user rotate' adds a new one,"
-                                + " and ID removes the only one");
+                                + " has no older secret; add a new one with 'grove user rotate', or give ID to"
+                                + " remove the only one");
             }
             return secrets.get(0).id();
         }
@@ -160,7 +160,8 @@ public final class UserCommand {
     @Command(
             name = "remove",
             aliases = "rm",
-            description = "Removes a user with its secrets and bindings. Its streams end with AUTH_FAILED.")
+            description =
+                    "Removes a user with its secrets and role bindings. Its connections are closed with AUTH_FAILED.")
     static final class Remove extends PolicyCommand {
         @Parameters(index = "0", paramLabel = "NAME", description = "The user.", converter = Texts.Name.class)
         private String user = "";

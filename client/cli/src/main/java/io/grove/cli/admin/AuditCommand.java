@@ -27,9 +27,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "audit",
         description = {
-            "Prints who changed, deleted, was refused, logged in or administered, from the records of all members.",
-            "The newest record comes last. Exit code 5: records of a member are missing, because it does not answer.",
-            "Needs ADMIN on /zookeeper, or the duty observe. Owners of tenants get the records of these."
+            "Prints the audit log of all members. It records changes, rejected requests, logins and administration.",
+            "The newest record comes last. Exit code 5: a member did not answer, so its records are missing.",
+            "Requires ADMIN on /zookeeper or the observe duty. A tenant's owner sees only that tenant's records."
         })
 public final class AuditCommand extends ConnectedCommand {
     private static final long PAUSE_MS = 1_000;
@@ -38,7 +38,7 @@ public final class AuditCommand extends ConnectedCommand {
             index = "0",
             arity = "0..1",
             paramLabel = "PATH",
-            description = "Only what concerns this znode, its descendants, or a deleted tree that contained it.")
+            description = "Only records about this znode, its descendants, or a deleted subtree that contained it.")
     private String path = "";
 
     @Option(
@@ -59,8 +59,8 @@ public final class AuditCommand extends ConnectedCommand {
     @Option(
             names = "--user",
             paramLabel = "NAME",
-            description = "Only of this user, such as ann or x509:CN=ann; or of an address, a client, a session, or"
-                    + " 'service' for the ensemble itself.")
+            description = "Only records of this user (ann, x509:CN=ann), address, client name or session; 'service'"
+                    + " means the ensemble itself.")
     private String user = "";
 
     @Option(
@@ -73,32 +73,34 @@ public final class AuditCommand extends ConnectedCommand {
     @Option(names = "--tenant", paramLabel = "NAME", description = "Only the records of this tenant.")
     private String tenant = "";
 
-    @Option(names = "--refused", description = "Only what was refused, or would be.")
+    @Option(names = "--refused", description = "Only requests that were rejected, or would be outside report mode.")
     private boolean isRefused;
 
     @Option(
             names = "--outcome",
             paramLabel = "NAME",
             split = ",",
-            description = "Only these outcomes, such as OK, NO_AUTH, or WOULD_REFUSE of 'grove access close --report'.")
+            description =
+                    "Only these outcomes, such as OK, NO_AUTH or WOULD_REFUSE (see 'grove access close --report').")
     private Set<String> outcomes = Set.of();
 
     @Option(names = "--limit", paramLabel = "N", description = "Only the newest N records. Default: ${DEFAULT-VALUE}")
     private int limit = 100;
 
-    @Option(names = "--follow", description = "Then prints further records as they come, until Ctrl-C.")
+    @Option(names = "--follow", description = "Keeps printing new records until Ctrl-C.")
     private boolean isFollowing;
 
     @Option(
             names = "--data",
-            paramLabel = "FOLDER",
-            description = "Reads the records in the data folder of a member, which need not run; or in audit.folder.")
+            paramLabel = "DIR",
+            description = "Reads the records from a member's data directory or audit.folder. The member need not be"
+                    + " running.")
     private @Nullable Path data;
 
     @Override
     public Integer call() throws InterruptedException {
         if (limit < 1) {
-            throw wrongUsage("--limit " + limit + " is below 1");
+            throw wrongUsage("--limit " + limit + " is less than 1");
         }
         AuditOptions wanted = new AuditOptions(
                 path,
@@ -144,8 +146,8 @@ public final class AuditCommand extends ConnectedCommand {
     private void remarkOnRoot() {
         Root root = connection().root();
         if (path.matches("/.+") && root.relative(path).isEmpty()) {
-            output().remark("The audit has whole paths, and " + path + " is outside of the root: did you mean " + root
-                    + path + "?");
+            output().remark("The audit log uses absolute paths, and " + path + " is outside the root; did you mean "
+                    + root + path + "?");
         }
     }
 
@@ -174,10 +176,10 @@ public final class AuditCommand extends ConnectedCommand {
             misplaced.add("--follow");
         }
         for (String option : misplaced) {
-            throw wrongUsage("--data needs no ensemble, so " + option + " does not go with it");
+            throw wrongUsage("--data needs no ensemble, so " + option + " cannot be combined with it");
         }
         if (!(source() instanceof GroveCli program) || program.folders() == null) {
-            throw wrongUsage("this program does not contain the server, and can't read --data");
+            throw wrongUsage("this build does not include the server, so it cannot read --data");
         }
         try {
             List<AuditRecord> records =
@@ -201,7 +203,7 @@ public final class AuditCommand extends ConnectedCommand {
                 listing.add(AuditText.fields(record), AuditText.value(record), text.cells(record, hasTenants)));
         listing.end();
         if (records.isEmpty()) {
-            output().remark("There are no such records.");
+            output().remark("No records match.");
         }
     }
 }

@@ -82,7 +82,7 @@ final class AuditedMember implements AutoCloseable {
         boolean isOld =
                 failure.filter(why -> why.reason() == Reason.UNIMPLEMENTED).isPresent();
         return "the records of " + name + " are missing: "
-                + (isOld ? "it runs a version without them" : "it does not answer");
+                + (isOld ? "its version has no audit log" : "it does not answer");
     }
 
     @Override

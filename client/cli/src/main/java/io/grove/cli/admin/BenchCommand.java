@@ -23,8 +23,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "bench",
         description = {
-            "Puts load on an ensemble and measures rate, latency and CPU time per operation.",
-            "Clients work in a closed loop. Leaves its znodes below /grove-bench."
+            "Measures an ensemble's throughput, latency and CPU time per operation.",
+            "Clients run in a closed loop. The znodes below /grove-bench are not deleted afterwards."
         },
         footerHeading = "%nWorkloads:%n",
         footer = {
@@ -54,16 +54,16 @@ public final class BenchCommand extends ConnectedCommand {
             defaultValue = "set")
     private Workload workload = Workload.SET;
 
-    @Option(names = "--clients", paramLabel = "N", description = "Sessions. Default: ${DEFAULT-VALUE}")
+    @Option(names = "--clients", paramLabel = "N", description = "Number of sessions. Default: ${DEFAULT-VALUE}")
     private int clients = 4;
 
     @Option(
             names = "--outstanding",
             paramLabel = "N",
-            description = "Number of concurrent operations of each client. Default: ${DEFAULT-VALUE}")
+            description = "Concurrent operations per client. Default: ${DEFAULT-VALUE}")
     private int outstanding = 16;
 
-    @Option(names = "--value-bytes", paramLabel = "N", description = "Size of data. Default: ${DEFAULT-VALUE}")
+    @Option(names = "--value-bytes", paramLabel = "N", description = "Data size in bytes. Default: ${DEFAULT-VALUE}")
     private int valueBytes = 100;
 
     @Option(

@@ -25,8 +25,8 @@ import picocli.CommandLine.Parameters;
 /** {@code grove members}: lists and changes the members of the ensemble. */
 @Command(
         name = "members",
-        description = "Lists and changes the members of the ensemble. Changes need ADMIN on /zookeeper, or the"
-                + " duty members.",
+        description =
+                "Lists and changes the ensemble's members. Changes require ADMIN on /zookeeper or the members duty.",
         subcommands = {
             MembersCommand.Ls.class,
             MembersCommand.Add.class,
@@ -42,7 +42,7 @@ public final class MembersCommand {
     @Command(
             name = "list",
             aliases = "ls",
-            description = "Prints all members. LAG is in log entries, as the leader sees it.")
+            description = "Lists the members. LAG is the number of log entries behind the leader.")
     static final class Ls extends AdminCommand {
         @Override
         protected int run(GroveAdmin admin) {
@@ -58,15 +58,16 @@ public final class MembersCommand {
         @Option(
                 names = "--catch-up",
                 paramLabel = "SECONDS",
-                description = "Time limit for a new member to catch up, in seconds or with a unit. Default: 60, and as"
-                        + " much again for each 256 MiB of the state.",
+                description =
+                        "Timeout for a new member to catch up, in seconds or with a unit. Default: 60, plus 60 per"
+                                + " 256 MiB of state.",
                 converter = DurationOption.Seconds.class)
         private @Nullable Duration givenCatchUp;
 
         @Option(
                 names = "--force",
-                description = "Do it even if the running voters would then be no majority. The ensemble is unavailable"
-                        + " until there are enough of them again.")
+                description = "Proceeds even if the running voters would lose their majority. The ensemble is then"
+                        + " unavailable until enough voters run.")
         private boolean isForced;
 
         abstract List<MemberDescription> change(GroveAdmin admin, ChangeOptions options);
@@ -109,7 +110,7 @@ public final class MembersCommand {
     /** Adds a member. */
     @Command(
             name = "add",
-            description = "Adds a member that was started with --join=true. It has no vote until it is promoted.")
+            description = "Adds a member that was started with --join=true. It does not vote until it is promoted.")
     static final class Add extends Change {
         @Parameters(
                 index = "0",
@@ -117,7 +118,7 @@ public final class MembersCommand {
                 description = "host:peer-port, or id=host:client-port:peer-port:raft-port.")
         private String member = "";
 
-        @Option(names = "--promote", description = "Give it a vote as soon as it has caught up.")
+        @Option(names = "--promote", description = "Promotes the member to a voter as soon as it has caught up.")
         private boolean promote;
 
         @Override
@@ -127,9 +128,9 @@ public final class MembersCommand {
     }
 
     /** Gives a member a vote. */
-    @Command(name = "promote", description = "Gives a member a vote, once it has caught up.")
+    @Command(name = "promote", description = "Promotes a member to a voter once it has caught up.")
     static final class Promote extends Change {
-        @Parameters(index = "0", paramLabel = "ID", description = "Its id.")
+        @Parameters(index = "0", paramLabel = "ID", description = "The member's ID.")
         private String id = "";
 
         @Override
@@ -142,9 +143,9 @@ public final class MembersCommand {
     @Command(
             name = "remove",
             aliases = "rm",
-            description = "Removes a member, running or not. A running member stops by itself, with exit code 6.")
+            description = "Removes a member. If the member is running, it exits with code 6.")
     static final class Remove extends Change {
-        @Parameters(index = "0", paramLabel = "ID", description = "Its id.")
+        @Parameters(index = "0", paramLabel = "ID", description = "The member's ID.")
         private String id = "";
 
         @Override
@@ -154,9 +155,9 @@ public final class MembersCommand {
     }
 
     /** Replaces a member. */
-    @Command(name = "replace", description = "Adds a member and, once it has caught up, replaces another one by it.")
+    @Command(name = "replace", description = "Adds a new member and, once it has caught up, removes an old one.")
     static final class Replace extends Change {
-        @Parameters(index = "0", paramLabel = "ID", description = "Id of the member to remove, running or not.")
+        @Parameters(index = "0", paramLabel = "ID", description = "The ID of the member to remove, running or not.")
         private String id = "";
 
         @Parameters(
@@ -174,9 +175,9 @@ public final class MembersCommand {
     /** Transfers leadership to another member. */
     @Command(
             name = "transfer",
-            description = "Transfers leadership to the given member, or to the one that follows best.")
+            description = "Transfers leadership to the given member, or to the most up-to-date follower.")
     static final class Transfer extends AdminCommand {
-        @Parameters(index = "0", arity = "0..1", paramLabel = "ID", description = "Id of a voter.")
+        @Parameters(index = "0", arity = "0..1", paramLabel = "ID", description = "The ID of a voter.")
         private String id = "";
 
         @Override

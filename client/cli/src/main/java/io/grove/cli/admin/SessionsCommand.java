@@ -28,8 +28,8 @@ import picocli.CommandLine.Parameters;
 /** {@code grove sessions}: lists and closes the sessions of clients, for administrators. */
 @Command(
         name = "sessions",
-        description = "Lists and kills the sessions of clients. Needs ADMIN on /zookeeper, or the duty"
-                + " observe to list and the duty sessions to kill. Owners of tenants list the sessions of these.",
+        description = "Lists and kills client sessions. Requires ADMIN on /zookeeper, or the observe duty to list and"
+                + " the sessions duty to kill. A tenant's owner can list that tenant's sessions.",
         subcommands = {SessionsCommand.Ls.class, SessionsCommand.Ephemerals.class, SessionsCommand.Kill.class})
 public final class SessionsCommand {
     private SessionsCommand() {}
@@ -53,7 +53,7 @@ public final class SessionsCommand {
     @Command(
             name = "list",
             aliases = "ls",
-            description = "Prints all sessions; EPOCH is how often a client attached to it, the opening included.")
+            description = "Lists the sessions. EPOCH is the number of times that the client has connected.")
     static final class Ls extends AdminCommand {
         @Option(names = "--tenant", paramLabel = "NAME", description = "Only the sessions of this tenant.")
         private String tenant = "";
@@ -140,12 +140,12 @@ public final class SessionsCommand {
     }
 
     /** Lists the ephemerals of a session. */
-    @Command(name = "ephemerals", description = "Prints the paths of the ephemerals of a session.")
+    @Command(name = "ephemerals", description = "Lists a session's ephemeral znodes.")
     static final class Ephemerals extends ReaderCommand {
         @Parameters(
                 index = "0",
                 paramLabel = "SESSION",
-                description = "Its number.",
+                description = "The session ID.",
                 converter = Texts.SessionNumber.class)
         private long session;
 
@@ -176,12 +176,12 @@ public final class SessionsCommand {
     /** Closes a session. */
     @Command(
             name = "kill",
-            description = "Closes a session and deletes its ephemerals; its client gets SESSION_EXPIRED.")
+            description = "Closes a session and deletes its ephemeral znodes. Its client gets SESSION_EXPIRED.")
     static final class Kill extends AdminCommand {
         @Parameters(
                 index = "0",
                 paramLabel = "SESSION",
-                description = "Its number.",
+                description = "The session ID.",
                 converter = Texts.SessionNumber.class)
         private long session;
 

@@ -23,8 +23,9 @@ abstract class SurveyCommand extends ConnectedCommand {
         int exitCode = judge(survey);
         for (EnsembleSurvey.Entry member : survey.members()) {
             if (member.lag().isPresent()) {
-                output().incomplete(member.name() + " answers the leader, but can't be asked from here, so its state is"
-                        + " not checked: " + member.obstacle());
+                output().incomplete(member.name()
+                        + " answers the leader, but is unreachable from here, so its state is not checked: "
+                        + member.obstacle());
             }
         }
         survey.needless()

@@ -29,13 +29,13 @@ import picocli.CommandLine.Option;
 public final class TopCommand extends ConnectedCommand {
     private static final long PAUSE_MS = 2_000;
 
-    @Option(names = "--once", description = "Prints them once.")
+    @Option(names = "--once", description = "Prints the tables once.")
     private boolean isOnce;
 
     @Option(names = "--writes", description = "Ranks by writes instead of all requests.")
     private boolean isByWrites;
 
-    @Option(names = "--limit", paramLabel = "N", description = "How many of each. Default: ${DEFAULT-VALUE}")
+    @Option(names = "--limit", paramLabel = "N", description = "Rows per table. Default: ${DEFAULT-VALUE}")
     private int limit = 10;
 
     @Option(names = "--tenant", paramLabel = "NAME", description = "Only the load of this tenant.")
@@ -44,7 +44,7 @@ public final class TopCommand extends ConnectedCommand {
     @Override
     public Integer call() throws InterruptedException {
         if (limit < 1) {
-            throw wrongUsage("--limit " + limit + " is below 1");
+            throw wrongUsage("--limit " + limit + " is less than 1");
         }
         try (EachMember members = new EachMember(connection().configWithoutSession())) {
             boolean isRepeated = !isOnce && output().format() == OutputFormat.TEXT && Terminals.isOutput();

@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 /** {@code grove upgrade}: completes a rolling upgrade, for administrators. */
 @Command(
         name = "upgrade",
-        description = "Finishes a rolling upgrade. Needs ADMIN on /zookeeper, or the duty members.",
+        description = "Finishes a rolling upgrade. Requires ADMIN on /zookeeper or the members duty.",
         subcommands = UpgradeCommand.Finish.class)
 public final class UpgradeCommand {
     private UpgradeCommand() {}
@@ -20,9 +20,9 @@ public final class UpgradeCommand {
     @Command(
             name = "finish",
             description = {
-                "Raises the feature level of the ensemble to the highest one that all members know. From then on no",
-                "member can return to the previous version. Exit codes: 0 done, 5 a member did not report its level,",
-                "or knows a lower one than another."
+                "Raises the feature level to the highest level that all members support.",
+                "Afterwards no member can be downgraded. Exit codes: 0 success; 5 a member did not report its level,",
+                "or supports a lower level than another member."
             })
     static final class Finish extends SessionsCommand.AdminCommand {
         @Override

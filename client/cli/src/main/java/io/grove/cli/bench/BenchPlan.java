@@ -17,10 +17,11 @@ public record BenchPlan(
     /** Throws {@link IllegalArgumentException} for values out of range. */
     public BenchPlan {
         if (clients < 1 || outstanding < 1 || valueBytes < 0) {
-            throw new IllegalArgumentException("clients and outstanding have to be 1 or more, value-bytes 0 or more");
+            throw new IllegalArgumentException(
+                    "--clients and --outstanding must be at least 1, and --value-bytes at least 0");
         }
         if (warmup.isNegative() || duration.isNegative() || duration.isZero()) {
-            throw new IllegalArgumentException("the time of measuring has to be positive");
+            throw new IllegalArgumentException("--seconds must be positive");
         }
     }
 }

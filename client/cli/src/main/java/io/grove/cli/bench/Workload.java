@@ -118,6 +118,6 @@ public enum Workload {
                 return workload;
             }
         }
-        throw new IllegalArgumentException("'" + name + "' is none of " + Arrays.toString(values()));
+        throw new IllegalArgumentException("'" + name + "' is not one of " + Arrays.toString(values()));
     }
 }

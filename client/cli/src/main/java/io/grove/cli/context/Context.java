@@ -64,8 +64,7 @@ public record Context(String name, Map<String, String> values) {
     public static void checkName(String name) throws ContextException {
         if (!NAME.matcher(name).matches()) {
             throw new ContextException(
-                    "the name of a context has 1 to 64 letters, digits, '.', '_' and '-', and begins with a letter or"
-                            + " digit");
+                    "a context name has 1 to 64 letters, digits, '.', '_' and '-', and begins with a letter or digit");
         }
     }
 

@@ -36,7 +36,7 @@ public record ContextFile(Path path) {
     /** The file of the user with this environment, in the configuration folder of the XDG Base Directory rules. */
     public static ContextFile of(Map<String, String> environment) throws ContextException {
         return find(environment)
-                .orElseThrow(() -> new ContextException("contexts need a folder: set HOME or XDG_CONFIG_HOME"));
+                .orElseThrow(() -> new ContextException("contexts need a directory: set HOME or XDG_CONFIG_HOME"));
     }
 
     /** The same; empty for a user without a home folder. */
@@ -63,11 +63,11 @@ public record ContextFile(Path path) {
         try {
             return new ContextLines(path, SavedText.of(Files.readAllBytes(path)));
         } catch (CharacterCodingException e) {
-            throw new ContextException(path + " is damaged: it is not text in UTF-8");
+            throw new ContextException(path + " is damaged: it is not UTF-8 text");
         } catch (NoSuchFileException e) {
-            throw new ContextException("can't read " + path + ": it is a link to a file that does not exist");
+            throw new ContextException("cannot read " + path + ": it is a link to a file that does not exist");
         } catch (IOException e) {
-            throw new ContextException("can't read " + path + ": " + reason(e));
+            throw new ContextException("cannot read " + path + ": " + reason(e));
         }
     }
 
@@ -98,7 +98,7 @@ public record ContextFile(Path path) {
             throw new ContextException(String.valueOf(e.getMessage()));
         } catch (IOException e) {
             throw new ContextException(
-                    "can't write " + path + ": " + reason(e) + "; XDG_CONFIG_HOME names another folder");
+                    "cannot write " + path + ": " + reason(e) + "; set XDG_CONFIG_HOME to use another directory");
         }
     }
 

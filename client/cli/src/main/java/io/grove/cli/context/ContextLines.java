@@ -56,11 +56,11 @@ final class ContextLines {
         try {
             one.load(new StringReader(text));
         } catch (IOException | IllegalArgumentException e) {
-            throw mistake(number, "the line is damaged: a backslash is written as two");
+            throw mistake(number, "the line is damaged: write a backslash as two backslashes");
         }
         for (String key : one.stringPropertyNames()) {
             if (key.lastIndexOf('.') <= 0 && !key.equals(CURRENT) && !key.equals(PREVIOUS)) {
-                throw mistake(number, "'" + key + "' is no key; there are current, previous and NAME.OPTION");
+                throw mistake(number, "'" + key + "' is not a valid key; use current, previous or NAME.OPTION");
             }
             if (text.strip().equals(key)) {
                 throw mistake(number, "'" + key + "' has no '='");
@@ -117,7 +117,7 @@ final class ContextLines {
 
     private void checkValue(String key, String option, String text) throws ContextException {
         if (!Context.OPTIONS.contains(option)) {
-            throw mistake(key, "'" + key + "' is no key; a context has " + String.join(", ", Context.OPTIONS));
+            throw mistake(key, "'" + key + "' is not a valid key; a context has " + String.join(", ", Context.OPTIONS));
         }
         String value = Connection.withoutQuotes(text);
         if (value.isBlank()) {

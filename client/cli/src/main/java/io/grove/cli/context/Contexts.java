@@ -31,7 +31,7 @@ public record Contexts(SortedMap<String, Context> all, String current, String pr
 
     String missing(String name) {
         return "there is no context '" + name + "'; "
-                + (all.isEmpty() ? "'grove context add' makes one" : "there are " + String.join(", ", all.keySet()));
+                + (all.isEmpty() ? "'grove context add' creates one" : "there are " + String.join(", ", all.keySet()));
     }
 
     /** The same with this context, in place of one with its name. */
@@ -79,8 +79,9 @@ public record Contexts(SortedMap<String, Context> all, String current, String pr
         }
         if (!variable.isEmpty()) {
             if (!environment.getOrDefault("GROVE_SERVERS", "").isEmpty()) {
-                throw new ContextException("GROVE_CONTEXT and GROVE_SERVERS exclude each other: unset one of them, or"
-                        + " give --context or --servers");
+                throw new ContextException(
+                        "GROVE_CONTEXT and GROVE_SERVERS are mutually exclusive: unset one of them, or give"
+                                + " --context or --servers");
             }
             return of(ContextFile.of(environment).read().get(variable), environment);
         }

@@ -50,8 +50,9 @@ public final class Reachability {
         String refusals = refusals(members);
         while (!refusals.isEmpty()) {
             if (System.nanoTime() - begin >= wait.toNanos()) {
-                throw new ConnectionRefused(refusals + ": is the ensemble running? '--wait 30s' waits for it,"
-                        + " --servers or GROVE_SERVERS sets other members");
+                throw new ConnectionRefused(refusals
+                        + ": is the ensemble running? '--wait 30s' waits for it, and --servers or GROVE_SERVERS"
+                        + " selects other members");
             }
             refusals = CompletableFuture.supplyAsync(() -> refusals(members), later)
                     .join();

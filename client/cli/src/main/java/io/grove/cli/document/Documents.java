@@ -27,7 +27,7 @@ public final class Documents {
      */
     public static List<Node> parse(String text, boolean isNamedYaml) {
         if (COMMENT.matcher(text).lookingAt()) {
-            throw new DocumentException(1, "JSON has no comments, and those of YAML begin with #");
+            throw new DocumentException(1, "JSON has no comments, and YAML comments begin with #");
         }
         if (!LIKE_JSON.matcher(text).lookingAt()) {
             return all(text, false);

@@ -102,7 +102,7 @@ final class JsonDocuments {
         Set<String> names = new HashSet<>();
         for (Field field : fields) {
             if (!names.add(field.name())) {
-                throw field.key().wrong("the name '" + field.name() + "' occurs twice in one object of JSON");
+                throw field.key().wrong("the name '" + field.name() + "' occurs twice in one JSON object");
             }
         }
         return new Node.Mapping(line, fields);
@@ -128,9 +128,9 @@ final class JsonDocuments {
         }
         String what = message.substring(0, position.start()).toLowerCase(Locale.ROOT);
         if (what.contains("setstrictness")) {
-            what = "JSON has no comments, and its names and texts are in double quotes";
+            what = "JSON has no comments, and its keys and strings must be in double quotes";
         } else if (what.contains("control characters")) {
-            what = "a text lacks its closing quote, or has a line break or tab that is not escaped";
+            what = "a string has no closing quote, or contains an unescaped line break or tab";
         } else if (what.equals("unterminated object") || what.equals("unterminated array")) {
             what = "a comma or a closing bracket is missing";
         }

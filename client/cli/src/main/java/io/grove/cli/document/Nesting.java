@@ -44,7 +44,7 @@ final class Nesting {
         List<Node.Field> fields = new ArrayList<>(parts.size() / 2);
         for (int i = 0; i < parts.size(); i += 2) {
             if (!(parts.get(i) instanceof Node.Scalar key) || key.kind() == Node.Kind.BINARY) {
-                throw parts.get(i).wrong("a name is a text; one that begins with { or [ needs quotes");
+                throw parts.get(i).wrong("a key must be a string; quote it if it begins with { or [");
             }
             fields.add(new Node.Field(key, parts.get(i + 1)));
         }

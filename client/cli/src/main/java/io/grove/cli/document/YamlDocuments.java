@@ -95,7 +95,7 @@ final class YamlDocuments {
             if (known == null) {
                 throw new DocumentException(
                         line,
-                        "the alias *" + alias.getAlias() + " names no anchor that ends before it in its document");
+                        "the alias *" + alias.getAlias() + " refers to no anchor defined earlier in its document");
             }
             return nesting.add(known);
         }
@@ -144,7 +144,7 @@ final class YamlDocuments {
         if (!tag.equals("!") && !(isStandard && standard.contains(tag.substring(STANDARD.length())))) {
             String name = isStandard ? "!!" + tag.substring(STANDARD.length()) : tag;
             throw new DocumentException(
-                    line, "the tag " + name + " is not supported here; a text that begins with ! needs quotes");
+                    line, "the tag " + name + " is not supported here; quote a string that begins with !");
         }
     }
 
@@ -166,7 +166,8 @@ final class YamlDocuments {
         for (Node source : merge.value() instanceof Sequence list ? list.items() : List.of(merge.value())) {
             if (!(source instanceof Mapping mapping)) {
                 throw merge.key()
-                        .wrong("the merge key << takes a mapping or a list of them; as a name it needs quotes");
+                        .wrong("the merge key << requires a mapping or a list of mappings; quote it to use it as"
+                                + " a name");
             }
             mergedFields += mapping.fields().size() + 1;
             if (mergedFields > MERGED_FIELDS_MAX) {

@@ -85,7 +85,7 @@ final class YamlInput extends Reader {
         return lineOfNoBreakSpace == 0
                 ? ""
                 : "; line " + lineOfNoBreakSpace
-                        + " has a no-break space (U+00A0), which YAML does not take for a space";
+                        + " has a no-break space (U+00A0), which YAML does not treat as a space";
     }
 
     /** The line that has been reached. */

@@ -25,7 +25,7 @@ public record NewFile(Path path) {
             return Optional.of(path + " exists; a backup is never overwritten");
         }
         return parent == null || !Files.isDirectory(parent)
-                ? Optional.of("there is no folder for " + path)
+                ? Optional.of("there is no directory for " + path)
                 : Optional.empty();
     }
 

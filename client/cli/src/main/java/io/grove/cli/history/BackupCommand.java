@@ -36,11 +36,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "backup",
         description = {
-            "Writes a backup: the whole state of the ensemble at one zxid. Writes continue meanwhile.",
-            "The file appears when it is complete and on disk. 'grove snapshot verify' checks it, 'grove server' with",
-            "restore.file starts a new ensemble from it. Needs ADMIN on /zookeeper, or the duty backup.",
-            "With --data it needs no ensemble: it reads all data of a stopped member, including its log.",
-            "With --at it takes a past moment. --follow writes a continuous backup, and --from reads one."
+            "Writes a backup of the whole ensemble at one zxid, without blocking writes.",
+            "The file appears once it is complete and synced to disk. 'grove snapshot verify' checks it, and the"
+                    + " setting",
+            "restore.file starts a new ensemble from it. Requires ADMIN on /zookeeper or the backup duty.",
+            "With --data, it reads a stopped member's data directory, including the log, and needs no ensemble.",
+            "With --at, it backs up a past state. --follow writes a continuous backup, and --from reads one."
         })
 public final class BackupCommand extends SessionsCommand.AdminCommand {
     /** A member that is silent for longer is left, so that a poll and its repetition stay within 10 s. */
@@ -52,30 +53,27 @@ public final class BackupCommand extends SessionsCommand.AdminCommand {
             index = "0",
             arity = "0..1",
             paramLabel = "FILE",
-            description =
-                    "A file that does not exist yet, a pipe, or - for the standard output. With .gz at its end, it"
-                            + " is compressed.")
+            description = "A new file, a pipe, or - for standard output. A name ending in .gz is compressed.")
     private Path file = Path.of("");
 
-    @Option(names = "--stale", description = "Takes the state of any member, even if the ensemble has no leader.")
+    @Option(names = "--stale", description = "Reads the state of any member, even if the ensemble has no leader.")
     private boolean isStale;
 
     @Option(
             names = "--data",
-            paramLabel = "FOLDER",
-            description =
-                    "Takes the data in this data folder, whose member must be stopped. The folder stays unchanged.")
+            paramLabel = "DIR",
+            description = "Reads this data directory, without changing it. Its member must be stopped.")
     private @Nullable Path data;
 
     @Option(
             names = "--incomplete",
-            description = "With --data: takes the data before the damage if the folder is damaged.")
+            description = "With --data: if the directory is damaged, backs up the data before the damage.")
     private boolean isIncomplete;
 
     @Option(
             names = "--from",
             paramLabel = "SOURCE",
-            description = "Takes the data from the folder of --follow, or from a backup; by default the newest state.")
+            description = "Reads a continuous backup's directory or a backup file; by default its newest state.")
     private @Nullable Path from;
 
     @ArgGroup
@@ -85,7 +83,7 @@ public final class BackupCommand extends SessionsCommand.AdminCommand {
             names = "--above",
             paramLabel = "ZXID",
             description =
-                    "An ensemble that is restored from the backup begins above this zxid, whatever its clocks say.")
+                    "Makes an ensemble restored from this backup start above this zxid, regardless of its clocks.")
     private long above;
 
     @Mixin
@@ -96,7 +94,7 @@ public final class BackupCommand extends SessionsCommand.AdminCommand {
         if (has("--follow")) {
             return follow();
         }
-        refuse(FollowOptions.DEPENDENT, "%s goes with --follow");
+        refuse(FollowOptions.DEPENDENT, "%s requires --follow");
         if (!spec().commandLine().getParseResult().hasMatchedPositional(0)) {
             throw wrongUsage("missing 'FILE'");
         }
@@ -106,9 +104,9 @@ public final class BackupCommand extends SessionsCommand.AdminCommand {
         });
         target.remark().ifPresent(output()::remark);
         if (data == null) {
-            refuse(List.of("--incomplete"), "%s goes with --data");
+            refuse(List.of("--incomplete"), "%s requires --data");
         } else {
-            refuse(List.of("--from"), "%s does not go with --data");
+            refuse(List.of("--from"), "%s cannot be combined with --data");
         }
         if (data != null || from != null) {
             List<String> ofAnEnsemble = new ArrayList<>(
@@ -116,7 +114,7 @@ public final class BackupCommand extends SessionsCommand.AdminCommand {
             ofAnEnsemble.add("--stale");
             refuse(
                     ofAnEnsemble,
-                    (data == null ? "--from" : "--data") + " needs no ensemble, so %s does not go with it");
+                    (data == null ? "--from" : "--data") + " needs no ensemble, so %s cannot be combined with it");
         }
         if (from != null || has("--at") || has("--before") || has("--above")) {
             return replay(target);
@@ -125,7 +123,7 @@ public final class BackupCommand extends SessionsCommand.AdminCommand {
             return super.call();
         }
         if (!(source() instanceof GroveCli program) || program.folders() == null) {
-            throw wrongUsage("this program does not contain the server, and can't read --data");
+            throw wrongUsage("this build does not include the server, so it cannot read --data");
         }
         return new FolderBackup(program.folders(), data, isIncomplete, target.resultOutput(output())).write(target);
     }
@@ -143,9 +141,9 @@ public final class BackupCommand extends SessionsCommand.AdminCommand {
     private int follow() {
         refuse(
                 List.of("--stale", "--data", "--incomplete", "--from", "--at", "--before", "--above"),
-                "%s does not go with --follow");
+                "%s cannot be combined with --follow");
         if (spec().commandLine().getParseResult().hasMatchedPositional(0)) {
-            throw wrongUsage("--follow writes into its folder, so it takes no FILE");
+            throw wrongUsage("--follow writes into its directory, so it accepts no FILE");
         }
         PastBackups.Plan plan = fromArguments(() -> following.plan().orElseThrow());
         PastBackups backups = histories().backups();
@@ -167,9 +165,9 @@ public final class BackupCommand extends SessionsCommand.AdminCommand {
 
     /** Writes a state that has to be replayed. */
     private int replay(BackupDestination target) {
-        refuse(List.of("--incomplete"), "%s does not go with --at, --before and --above");
+        refuse(List.of("--incomplete"), "%s cannot be combined with --at, --before and --above");
         if (above < 0 || above > ABOVE_MAX) {
-            throw wrongUsage("--above is a zxid from 0 to " + ABOVE_MAX);
+            throw wrongUsage("--above must be a zxid from 0 to " + ABOVE_MAX);
         }
         if (data != null && !has("--at") && !has("--before")) {
             // A replay would leave out the writes that the member did not know as committed.
@@ -181,7 +179,8 @@ public final class BackupCommand extends SessionsCommand.AdminCommand {
                 && file.toAbsolutePath()
                         .normalize()
                         .startsWith(folder.toAbsolutePath().normalize())) {
-            throw wrongUsage("a backup can't be written into the folder that it is read from: choose another place");
+            throw wrongUsage(
+                    "a backup cannot be written into the directory that it is read from: choose another location");
         }
         Output output = target.resultOutput(output());
         PastBackups.State state =

@@ -58,10 +58,11 @@ public record BackupDestination(Path path) {
         }
         Path place = isStandardOutput() ? Path.of("/dev/fd/1") : path;
         if (!isStandardOutput() && DESCRIPTOR.matcher(path.toString()).matches() && !isOpenForWriting(path)) {
-            return Optional.of(path + " is not open for writing; sudo, for one, closes descriptors: use - and a pipe");
+            return Optional.of(
+                    path + " is not open for writing (sudo, for example, closes file descriptors): use - and a pipe");
         }
         return isAlsoForErrors(place)
-                ? Optional.of("the standard error goes to the same place and would damage the backup: leave out 2>&1")
+                ? Optional.of("standard error goes to the same destination and would corrupt the backup: remove 2>&1")
                 : Optional.empty();
     }
 
@@ -101,7 +102,7 @@ public record BackupDestination(Path path) {
     /** What the name promises and the content does not keep. */
     public Optional<String> remark() {
         return OTHER_COMPRESSION.matcher(path.toString()).matches()
-                ? Optional.of("grove: " + path + " is a plain backup; only a name that ends with .gz compresses it")
+                ? Optional.of("grove: " + path + " is not compressed; only a name ending in .gz selects compression")
                 : Optional.empty();
     }
 
@@ -118,7 +119,7 @@ public record BackupDestination(Path path) {
                 return streamed(content, out, path);
             }
         } catch (IOException e) {
-            String name = isStandardOutput() ? "the standard output" : path.toString();
+            String name = isStandardOutput() ? "standard output" : path.toString();
             throw new UncheckedIOException("the backup to " + name + " is incomplete: " + e.getMessage(), e);
         }
     }

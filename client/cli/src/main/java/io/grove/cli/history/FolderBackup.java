@@ -33,7 +33,7 @@ public record FolderBackup(DataFolders folders, Path folder, boolean isIncomplet
                             .normalize()
                             .startsWith(folder.toAbsolutePath().normalize())) {
                 throw new RefusedException(
-                        "WRONG_PLACE", "a backup can't be written into a data folder: choose another place");
+                        "WRONG_PLACE", "a backup cannot be written into a data directory: choose another location");
             }
             refuseDamage(content);
         } catch (RefusedException e) {
@@ -115,9 +115,10 @@ public record FolderBackup(DataFolders folders, Path folder, boolean isIncomplet
         long committed = content.committedZxid();
         sentences.add(
                 committed == content.zxid()
-                        ? "All of it is certain: it was committed."
-                        : "Certain are the writes up to zxid " + committed + ". Zxids " + (committed + 1) + " to "
-                                + content.zxid() + " are in the backup, too, but may never have been acknowledged.");
+                        ? "All writes in the backup were committed."
+                        : "Writes are known to be committed up to zxid " + committed + ". Zxids " + (committed + 1)
+                                + " to " + content.zxid()
+                                + " are in the backup, too, but may never have been acknowledged.");
         content.damage().ifPresent(damage -> sentences.add("The data after it is missing: " + damage + "."));
         sentences.add("Writes that other members acknowledged without this one are missing.");
         content.remarks().forEach(remark -> sentences.add("Note: " + remark + "."));

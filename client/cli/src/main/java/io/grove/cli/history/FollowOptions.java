@@ -19,15 +19,15 @@ final class FollowOptions {
 
     @Option(
             names = "--follow",
-            paramLabel = "FOLDER",
-            description = "Writes a continuous backup into this folder, instead of FILE, until it is stopped.")
+            paramLabel = "DIR",
+            description = "Writes a continuous backup into this directory instead of FILE, until stopped.")
     private @Nullable Path folder;
 
     @Option(
             names = "--every",
             paramLabel = "TIME",
             converter = DurationOption.Seconds.class,
-            description = "With --follow: how often it writes the new commands. Default: 5s.")
+            description = "With --follow: how often new log entries are written. Default: 5s.")
     private Duration every = Duration.ofSeconds(5);
 
     @Option(
@@ -40,19 +40,20 @@ final class FollowOptions {
     @Option(
             names = "--keep",
             paramLabel = "N",
-            description = "With --follow: how many full backups it keeps, with the commands after them. Default: 7.")
+            description = "With --follow: how many full backups to keep, with the log entries after them. Default: 7.")
     private int keep = 7;
 
     @Option(
             names = "--metrics",
             paramLabel = "[HOST]:PORT",
-            description = "With --follow: serves its lag to Prometheus here; without a host, on all interfaces.")
+            description = "With --follow: serves Prometheus metrics, such as the lag, here; without a host, on all"
+                    + " interfaces.")
     private @Nullable String metrics;
 
     @Option(
             names = "--copied",
             paramLabel = "FILE",
-            description = "With --metrics: also serves the age of this file, which your copying tool touches.")
+            description = "With --metrics: also reports the age of this file, which your copy job should touch.")
     private @Nullable Path copied;
 
     /** The plan; empty without {@code --follow}. Throws {@link IllegalArgumentException} for wrong values. */
@@ -60,11 +61,11 @@ final class FollowOptions {
         if (folder == null) {
             return Optional.empty();
         }
-        require(!folder.toString().isEmpty() && !folder.toString().equals("-"), "--follow needs the name of a folder");
-        require(every.compareTo(EVERY_MIN) >= 0, "--every is at least 100ms");
+        require(!folder.toString().isEmpty() && !folder.toString().equals("-"), "--follow requires a directory name");
+        require(every.compareTo(EVERY_MIN) >= 0, "--every must be at least 100ms");
         require(!fullEvery.isZero(), "--full-every must be above 0");
-        require(keep >= 1, "--keep is at least 1");
-        require(copied == null || metrics != null, "--copied goes with --metrics");
+        require(keep >= 1, "--keep must be at least 1");
+        require(copied == null || metrics != null, "--copied requires --metrics");
         return Optional.of(new PastBackups.Plan(
                 folder, every, fullEvery, keep, metrics == null ? null : address(metrics), copied));
     }
@@ -74,7 +75,7 @@ final class FollowOptions {
         String number = text.substring(colon + 1);
         require(
                 colon >= 0 && number.matches("[0-9]{1,5}") && Integer.parseInt(number) <= 0xffff,
-                "--metrics is HOST:PORT or :PORT, with a port up to 65535");
+                "--metrics must be HOST:PORT or :PORT, with a port up to 65535");
         int port = Integer.parseInt(number);
         InetSocketAddress address =
                 colon == 0 ? new InetSocketAddress(port) : new InetSocketAddress(text.substring(0, colon), port);

@@ -32,9 +32,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "history",
         description = {
-            "Shows the past of znodes, and brings it back. Members keep it for a day by default.",
-            "Needs ADMIN on /zookeeper, or the duty backup, and as much memory as a member.",
-            "The owner of a tenant needs neither for its subtree."
+            "Shows and restores earlier versions of znodes. By default, members keep one day of history.",
+            "Requires ADMIN on /zookeeper or the backup duty, and as much memory as a member.",
+            "A tenant's owner needs neither for that tenant's subtree."
         },
         subcommands = {
             HistoryCommand.Ls.class,
@@ -44,7 +44,7 @@ import picocli.CommandLine.Option;
             HistoryCommand.Purge.class
         })
 public final class HistoryCommand {
-    private static final String DEPTH = "Only this number of levels below; 0 for the znode alone. Default: all";
+    private static final String DEPTH = "Maximum depth; 0 means only the znode itself. Default: unlimited";
 
     private HistoryCommand() {}
 
@@ -65,9 +65,8 @@ public final class HistoryCommand {
     @Command(
             name = "list",
             aliases = "ls",
-            description =
-                    "Lists the changes, the oldest first: time, zxid, who, and + created, - deleted or ~ changed.",
-            footer = {"", "Exit code 1 also says that a part of the requested time is missing."})
+            description = "Lists changes, oldest first: time, zxid, user, and + created, - deleted or ~ changed.",
+            footer = {"", "Exit code 1 also means that history is missing for part of the requested period."})
     static final class Ls extends HistoryReaderCommand implements Past.Timeline {
         @Option(
                 names = "--since",
@@ -96,7 +95,7 @@ public final class HistoryCommand {
             }
             past.changes(path(), checked(depth, this), since == null ? null : since.before(), until, this);
             if (!hasChange) {
-                output().remark("There are no such changes.");
+                output().remark("No changes match.");
             }
             return hasGap ? GroveCli.REFUSED : 0;
         }
@@ -132,8 +131,8 @@ public final class HistoryCommand {
     @Command(
             name = "show",
             description = {
-                "Draws a subtree with its data, as it was.",
-                "With -o yaml or json it prints a description for 'grove apply', with -o value the data of the znode."
+                "Prints an earlier version of a subtree, with its data.",
+                "-o yaml or -o json prints a file for 'grove apply'; -o value prints the znode's data."
             })
     static final class Show extends HistoryReaderCommand {
         @ArgGroup
@@ -176,8 +175,8 @@ public final class HistoryCommand {
 
     @Command(
             name = "diff",
-            description = "Compares a subtree in the past with a later one: + is new, - is deleted, ~ has changed.",
-            footer = {"", "Exit codes: 0 no difference, 8 there are some; others as for all commands."})
+            description = "Compares an earlier version of a subtree with a later one: + new, - deleted, ~ changed.",
+            footer = {"", "Exit codes: 0 no differences, 8 differences; others as for all commands."})
     static final class Diff extends HistoryReaderCommand {
         @ArgGroup
         private @Nullable Point point;
@@ -186,7 +185,7 @@ public final class HistoryCommand {
                 names = "--to",
                 paramLabel = "WHEN",
                 converter = PastPoint.Text.class,
-                description = "The other point. Default: now")
+                description = "The point in time to compare with. Default: now")
         private PastPoint to = PastPoint.LATEST;
 
         @Override
@@ -212,18 +211,17 @@ public final class HistoryCommand {
     @Command(
             name = "purge",
             description = {
-                "Removes all that was deleted or overwritten from the disks of all members, such as a leaked secret.",
-                "The whole history is lost, and leadership changes once. Needs ADMIN on /zookeeper, or"
-                        + " the duty members."
+                "Erases deleted and overwritten data, such as a leaked secret, from all members' disks.",
+                "All history is lost, and the leader changes once. Requires ADMIN on /zookeeper or the members duty."
             })
     static final class Purge extends ConnectedCommand {
-        @Option(names = "--yes", description = "Confirms that nothing before now can be undone afterwards.")
+        @Option(names = "--yes", description = "Confirms that earlier changes can no longer be undone.")
         private boolean isConfirmed;
 
         @Override
         public Integer call() {
             if (!isConfirmed) {
-                throw wrongUsage("this deletes the past of all znodes on all members: confirm it with --yes");
+                throw wrongUsage("this deletes the history of all znodes on all members: confirm it with --yes");
             }
             Reachability.require(connection().servers(), connection().waiting());
             List<String> left = histories().purge(connection().configWithoutSession(), output()::remark);
@@ -234,7 +232,7 @@ public final class HistoryCommand {
             output().result(
                             new JsonLine().put("purged", true),
                             "",
-                            "All members have purged their past. Backups still have it.");
+                            "All members have purged their history. Backups still contain it.");
             return 0;
         }
     }

@@ -16,14 +16,14 @@ abstract class HistoryReaderCommand extends ConnectedCommand {
     @Parameters(index = "0", paramLabel = "PATH", description = "The znode, with its descendants.")
     private String path = "";
 
-    @Option(names = "--stale", description = "Reads the past of any member, even if the ensemble has no leader.")
+    @Option(names = "--stale", description = "Reads the history of any member, even if the ensemble has no leader.")
     private boolean isStale;
 
     @Option(
             names = "--from",
             paramLabel = "SOURCE",
             description =
-                    "Reads the past from a backup, or from the folder of a continuous one; - is the standard input.")
+                    "Reads the history from a backup file or a continuous backup's directory; - means standard input.")
     private @Nullable Path from;
 
     /** One of two ways to name a point. */
@@ -78,7 +78,7 @@ abstract class HistoryReaderCommand extends ConnectedCommand {
     /** The given point. Files need none: their newest state is meant. */
     final PastPoint pointOf(@Nullable Point given) {
         if (given == null && from == null) {
-            throw wrongUsage("the point in the past is missing: give --at WHEN or --before WHEN");
+            throw wrongUsage("missing point in time: give --at WHEN or --before WHEN");
         }
         return given == null ? PastPoint.LATEST : given.value();
     }
@@ -88,10 +88,10 @@ abstract class HistoryReaderCommand extends ConnectedCommand {
             return ofEnsemble();
         }
         if (isStale) {
-            throw wrongUsage("--stale is for the past of members, not for --from");
+            throw wrongUsage("--stale cannot be combined with --from");
         }
         if (!from.toString().equals("-") && !Files.exists(from)) {
-            throw wrongUsage("there is no file or folder " + from);
+            throw wrongUsage("there is no file or directory " + from);
         }
         return RootedPast.of(connection().root(), histories().ofFiles(from, output()::remark));
     }

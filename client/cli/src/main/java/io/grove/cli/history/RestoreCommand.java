@@ -35,28 +35,31 @@ import picocli.CommandLine.Option;
 @Command(
         name = "restore",
         description = {
-            "Brings a subtree back as it was, while all clients keep running. Prints what it would change: + created,"
-                    + " ~ set, - deleted. Only --yes writes.",
-            "By default it creates what is missing, with data, access control lists and kinds. Versions and sequence"
-                    + " numbers continue. What it leaves out or leaves alone, such as ephemerals and quotas, is named"
-                    + " on the standard error.",
-            "The writes take effect in one step, and are refused when another client changes the same znodes"
-                    + " meanwhile. After an interruption, the same command continues."
+            "Restores an earlier version of a subtree while clients keep running. Without --yes, it only prints"
+                    + " what it would change: + created, ~ set, - deleted.",
+            "By default it creates the missing znodes with their data, ACLs and kinds. Versions and sequence"
+                    + " numbers continue. Anything it skips, such as ephemerals and quotas, is listed on standard"
+                    + " error.",
+            "The writes are applied atomically, and are rejected if another client changes the same znodes"
+                    + " concurrently. After an interruption, repeat the command to continue."
         })
 final class RestoreCommand extends HistoryReaderCommand {
     @ArgGroup
     private @Nullable Point point;
 
-    @Option(names = "--overwrite", description = "Also gives existing znodes their old data and lists.")
+    @Option(names = "--overwrite", description = "Also restores the data and ACLs of existing znodes.")
     private boolean isOverwriting;
 
     @Option(names = "--prune", description = "Also deletes the znodes that did not exist then, except for ephemerals.")
     private boolean isPruning;
 
-    @Option(names = "--in-parts", description = "Commits changes that are too large for one step piece by piece.")
+    @Option(names = "--in-parts", description = "Uses several commits if the changes are too large for one.")
     private boolean isInParts;
 
-    @Option(names = "--to", paramLabel = "PATH", description = "Restores the subtree at this path instead of its own.")
+    @Option(
+            names = "--to",
+            paramLabel = "PATH",
+            description = "Restores the subtree to this path instead of its original path.")
     private @Nullable String to;
 
     @Option(names = "--other-ensemble", description = "Allows --from with the files of another ensemble.")
@@ -75,7 +78,7 @@ final class RestoreCommand extends HistoryReaderCommand {
     int run(Past past) throws Exception {
         String top = top();
         if (isStale()) {
-            throw wrongUsage("a restore needs the present state, and so can't be --stale");
+            throw wrongUsage("a restore needs the current state, so it cannot use --stale");
         }
         Recovery recovery = past.recovery(path(), top, pointOf(point));
         if (!recovery.then().znodes().containsKey(top)) {
@@ -95,7 +98,8 @@ final class RestoreCommand extends HistoryReaderCommand {
             List<String> exposed = exposure(recovery, top, client).of(recovery, plan.changes());
             exposed.forEach(output()::warning);
             if (!exposed.isEmpty() && !mayExpose) {
-                String advice = "close the destination with the grants that the data had, or add --allow-exposure";
+                String advice =
+                        "make the destination a closed path with the data's original grants, or add --allow-exposure";
                 if (isConfirmed) {
                     throw new GroveException(Reason.BAD_ARGUMENTS, "nothing was changed: " + advice);
                 }
@@ -140,7 +144,7 @@ final class RestoreCommand extends HistoryReaderCommand {
         } catch (GroveException refused) {
             if (refused.reason() == Reason.NO_AUTH) {
                 output().warning(
-                                "reading the policy needs the duty observe, so " + top + " is treated as an open path");
+                                "reading the policy needs the observe duty, so " + top + " is treated as an open path");
             } else if (refused.reason() != Reason.UNIMPLEMENTED) {
                 throw refused;
             }
@@ -151,9 +155,10 @@ final class RestoreCommand extends HistoryReaderCommand {
     private void requireEnsemble(String ofFiles) {
         for (MemberStatus status : statuses()) {
             if (!status.ensemble().isEmpty() && !status.ensemble().equals(ofFiles)) {
-                throw wrongUsage("--from has the past of the ensemble " + ofFiles + ", but these members are "
+                throw wrongUsage("--from has the history of the ensemble " + ofFiles + ", but these members belong to "
                         + status.ensemble()
-                        + "; --other-ensemble allows that, as after a restore of the whole ensemble");
+                        + "; add --other-ensemble if that is intended, for example after a restore of the whole"
+                        + " ensemble");
             }
         }
     }
@@ -181,7 +186,7 @@ final class RestoreCommand extends HistoryReaderCommand {
                     + " are unknown, and may repeat");
         }
         if (connection().root().whole(path()).equals("/")) {
-            output().incomplete("/zookeeper and the access policy are left alone");
+            output().incomplete("/zookeeper and the access policy are not restored");
         }
         String state = "the state at zxid " + recovery.zxid() + " of " + recovery.time();
         if (plan.changes().isEmpty() && plan.advance().isEmpty()) {

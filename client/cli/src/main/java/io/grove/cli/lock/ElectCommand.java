@@ -18,17 +18,17 @@ import picocli.CommandLine.Command;
         name = "elect",
         customSynopsis = "grove elect [OPTIONS] PATH -- COMMAND [ARGUMENTS]",
         description = {
-            "Stands for election at PATH and runs COMMAND while elected. When the leadership is lost, the program is"
-                    + " ended as by 'grove lock', and this command stands for election again.",
-            "It ends when the program and all processes that it started have ended. Signals reach the program"
-                    + " unchanged; after SIGINT, SIGQUIT or SIGTERM this command does not stand for election again."
-                    + " The program finds GROVE_ELECTION_PATH and GROVE_FENCING_TOKEN in its environment."
-                    + " --wait limits the wait for the first election."
+            "Runs a program while elected leader at PATH. If leadership is lost, the program is stopped as by"
+                    + " 'grove lock', and this command rejoins the election.",
+            "It exits once the program and all its child processes have exited. Signals are forwarded to the"
+                    + " program; after SIGINT, SIGQUIT or SIGTERM this command does not rejoin. The program gets the"
+                    + " variables GROVE_ELECTION_PATH and GROVE_FENCING_TOKEN. --wait limits the wait for the first"
+                    + " election."
         },
         footer = {
             "",
-            "Exit codes: that of the program; 76 not elected in time, 126 and 127 the program can't be executed or does"
-                    + " not exist; before it starts also those of other commands."
+            "Exit codes: the program's; 76 not elected in time; 126 the program cannot be executed; 127 it does"
+                    + " not exist. Before the program starts, the usual codes also apply."
         })
 public final class ElectCommand extends HoldingCommand {
     private boolean hasLed;
@@ -52,7 +52,7 @@ public final class ElectCommand extends HoldingCommand {
             Optional<Leadership> elected =
                     await(election.campaign(), hasLed ? null : connection().waitingLimit(), signals);
             if (elected.isEmpty()) {
-                return OptionalInt.of(notHeld(signals, "another candidate leads"));
+                return OptionalInt.of(notHeld(signals, "another candidate is the leader"));
             }
             if (missesTurn(client)) {
                 return OptionalInt.empty();
@@ -62,7 +62,7 @@ public final class ElectCommand extends HoldingCommand {
                 output().remark("elected");
                 OptionalInt code = run(client, new Holding(leadership.fencingToken(), leadership.ended()), signals);
                 if (code.isEmpty()) {
-                    output().remark("leadership lost, the program was ended; standing for election again");
+                    output().remark("leadership lost, the program was stopped; rejoining the election");
                 }
                 return code;
             }

@@ -52,29 +52,29 @@ abstract class HoldingCommand extends ConnectedCommand {
     @Option(
             names = "--session-timeout",
             paramLabel = "TIME",
-            description = "How long others have to wait when this machine fails. Default: 10s",
+            description = "How long other clients must wait if this machine fails. Default: 10s",
             converter = ConnectionOptions.Time.class)
     private Duration sessionTimeout = Duration.ofSeconds(10);
 
     @Option(
             names = "--grace",
             paramLabel = "TIME",
-            description = "Asks the program to end when the session certainly lives only this long;"
-                    + " below two thirds of the session timeout."
-                    + " Default: a fifth of the session timeout",
+            description =
+                    "Sends the program SIGTERM this long before the session could expire; must be below two thirds"
+                            + " of the session timeout. Default: a fifth of the session timeout",
             converter = ConnectionOptions.Time.class)
     private @Nullable Duration grace;
 
     @Option(
             names = "--name",
             paramLabel = "NAME",
-            description = "What others see of you. Default: user, host and process")
+            description = "The name that other clients see. Default: user, host and process ID")
     private @Nullable String name;
 
     @Option(
             names = "--naming",
             paramLabel = "grove|curator|kazoo",
-            description = "Names the znode so that programs which use this library wait for it. Default: grove")
+            description = "Names the znode as this library does, so that its clients wait for it. Default: grove")
     private Naming naming = Naming.GROVE;
 
     /**
@@ -206,7 +206,7 @@ abstract class HoldingCommand extends ConnectedCommand {
         LeaseGuard guard = LeaseGuard.of(client::leaseRemaining, holding.ended(), timeout, wanted);
         if (guard.grace().compareTo(wanted) < 0) {
             output().remark("--grace is shortened to " + guard.grace().toMillis()
-                    + "ms: no more may be left of a healthy session");
+                    + "ms, because a healthy session may have no more time left");
         }
         Map<String, String> variables =
                 Map.of(pathVariable(), path, "GROVE_FENCING_TOKEN", Long.toString(holding.fencingToken()));
@@ -231,7 +231,7 @@ abstract class HoldingCommand extends ConnectedCommand {
     }
 
     private void explainOutliving(String processes) {
-        output().remark("the program has ended, but " + path + " is not released while processes that it started run: "
+        output().remark("the program has exited, but " + path + " is not released while its child processes run: "
                 + processes);
     }
 

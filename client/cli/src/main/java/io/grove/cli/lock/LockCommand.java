@@ -22,48 +22,48 @@ import picocli.CommandLine.Option;
         name = "lock",
         customSynopsis = "grove lock [OPTIONS] PATH -- COMMAND [ARGUMENTS]",
         description = {
-            "Waits for the lock at PATH and runs COMMAND while holding it. Signals reach the program unchanged,"
-                    + " and this command ends with its exit code. The lock is held until all processes that the"
-                    + " program started have ended, too.",
-            "The program is asked to end (SIGTERM) when the session may soon be over, for example when the network"
-                    + " fails, and killed before another client can get the lock. It finds GROVE_LOCK_PATH and"
-                    + " GROVE_FENCING_TOKEN in its environment.",
-            "--wait also limits the wait for the lock; by default that has no limit."
+            "Runs a program while holding the lock at PATH. Signals are forwarded to the program, and this command"
+                    + " returns its exit code. The lock is held until all the program's child processes have exited,"
+                    + " too.",
+            "If the session may expire soon, for example after a network failure, the program gets SIGTERM, and is"
+                    + " killed before another client can acquire the lock. It gets the variables GROVE_LOCK_PATH and"
+                    + " GROVE_FENCING_TOKEN.",
+            "--wait also limits the wait for the lock, which is unlimited by default."
         },
         footer = {
             "",
-            "Exit codes: that of the program; 75 the lock was lost, 76 it was not free in time or --once-within"
-                    + " forbids the run, 126 and 127 the program can't be executed or does not exist; before it starts"
-                    + " also those of other commands."
+            "Exit codes: the program's; 75 the lock was lost; 76 it was not free in time, or --once-within skipped"
+                    + " the run; 126 the program cannot be executed; 127 it does not exist. Before the program"
+                    + " starts, the usual codes also apply."
         })
 public final class LockCommand extends HoldingCommand {
-    @Option(names = "--try", description = "Does not wait: exit code 76 if the lock is taken.")
+    @Option(names = "--try", description = "Exits with code 76 instead of waiting if the lock is held.")
     private boolean isTry;
 
-    @Option(names = "--shared", description = "Shares the lock with others that say so, too.")
+    @Option(names = "--shared", description = "Shares the lock with other clients that use --shared.")
     private boolean isShared;
 
     @Option(
             names = "--slots",
             paramLabel = "N",
-            description = "This number of clients may hold the lock at the same time; the same for all of them.")
+            description = "Lets N clients hold the lock at once. All clients must use the same N.")
     private @Nullable Integer slots;
 
     @Option(
             names = "--once-within",
             paramLabel = "TIME",
-            description = "For cron on several machines: as --try, and exit code 76 also if a command with this option"
-                    + " has started its program less than this time ago.",
+            description = "For cron on several machines: like --try, but also exits with code 76 if a command with this"
+                    + " option started its program within this time.",
             converter = ConnectionOptions.Time.class)
     private @Nullable Duration onceWithin;
 
     @Override
     public Integer call() throws Exception {
         if (isShared && slots != null) {
-            throw wrongUsage("--shared and --slots exclude each other");
+            throw wrongUsage("--shared and --slots are mutually exclusive");
         }
         if (onceWithin != null && (isShared || slots != null)) {
-            throw wrongUsage("--once-within excludes --shared and --slots");
+            throw wrongUsage("--once-within cannot be combined with --shared or --slots");
         }
         isTry |= onceWithin != null;
         Reachability.require(connection().servers(), connection().waiting());
@@ -106,7 +106,7 @@ public final class LockCommand extends HoldingCommand {
             try (Held lock = held.get()) {
                 OptionalInt code = run(client, new Holding(lock.fencingToken(), lock.ended()), signals);
                 if (code.isEmpty()) {
-                    output().failure("LOCK_LOST", "the program was ended", Optional.of(path()));
+                    output().failure("LOCK_LOST", "the program was stopped", Optional.of(path()));
                 }
                 return OptionalInt.of(code.orElse(LOST));
             }
@@ -133,7 +133,7 @@ public final class LockCommand extends HoldingCommand {
         }
         output().failure(
                         "TAKEN",
-                        "the program was started a short time ago; " + record.path() + " says by whom",
+                        "the program was started a short time ago; " + record.path() + " shows by whom",
                         Optional.of(path()));
         return false;
     }

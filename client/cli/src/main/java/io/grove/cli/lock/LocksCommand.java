@@ -16,9 +16,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "locks",
         description = {
-            "Prints who holds the locks and who leads at and below PATH, and who waits, in their order.",
-            "A lock has several holders where libraries ignore each other's znodes.",
-            "Reads all znodes there, and ends with 1 if you may not read some of them.",
+            "Lists lock holders, election leaders and waiting clients. They are listed in queue order, at and"
+                    + " below PATH.",
+            "A lock can have several holders if client libraries ignore each other's znodes.",
+            "Reads the whole subtree, and exits with code 1 if you may not read all of it.",
             "'grove sessions kill SESSION' takes a lock away from its holder."
         })
 public final class LocksCommand extends ReaderCommand {
@@ -63,8 +64,8 @@ public final class LocksCommand extends ReaderCommand {
         contenders.stream()
                 .filter(Contender::mayHold)
                 .forEach(contender -> output().remark(contender.znode()
-                        + " waits for a znode of another naming; if its client is of an earlier release of Grove,"
-                        + " it holds the lock, too"));
+                        + " waits for a znode with another naming scheme; if its client uses an earlier Grove"
+                        + " release, it holds the lock, too"));
     }
 
     /** Other programs may have written anything there. */

@@ -78,8 +78,8 @@ public record PolicyFile(
         if (documents.size() > 1
                 || !(last instanceof Mapping top)
                 || top.fields().size() > 1) {
-            throw last.wrong("a file with '" + ACCESS + "' has nothing else, because the policy and znodes cannot"
-                    + " change in one step");
+            throw last.wrong("a file with '" + ACCESS
+                    + "' can contain nothing else, because the policy and znodes cannot be changed atomically");
         }
         return new Reader().file(top.fields().get(0).value());
     }
@@ -192,7 +192,7 @@ public record PolicyFile(
 
         private <T> T read(Node node, Function<String, T> parser) {
             if (!(node instanceof Scalar scalar) || isNothing(node)) {
-                throw node.wrong("a text is expected here");
+                throw node.wrong("a string is expected here");
             }
             chars += scalar.text().length() + 1;
             if (chars > CHARS_MAX) {

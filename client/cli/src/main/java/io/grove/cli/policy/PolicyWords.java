@@ -38,7 +38,7 @@ public final class PolicyWords {
     public static String tenantName(String text) {
         TypedPasswords.refuseSecret(text);
         if (!text.matches("[A-Za-z0-9_-]{1,40}")) {
-            throw new IllegalArgumentException("the name of a tenant has 1 to 40 letters, digits, '-' and '_'");
+            throw new IllegalArgumentException("a tenant name has 1 to 40 letters, digits, '-' and '_'");
         }
         return text;
     }
@@ -75,8 +75,9 @@ public final class PolicyWords {
     public static Set<Permission> permissions(String text) {
         // The word "read" must not pass, and no letter is needed twice.
         if (!text.matches("[rwcda]{1,5}") || text.chars().distinct().count() < text.length()) {
-            throw new IllegalArgumentException("permissions are some of the letters r(ead), w(rite), c(reate),"
-                    + " d(elete) and a(dmin), such as r or rwcda");
+            throw new IllegalArgumentException(
+                    "permissions are any of the letters r(ead), w(rite), c(reate), d(elete) and a(dmin), such as r"
+                            + " or rwcda");
         }
         return text.chars()
                 .mapToObj(letter -> Permission.ofLetter((char) letter))

@@ -70,15 +70,15 @@ public enum TenantLimit {
                     .multiply(BigDecimal.valueOf(base).pow(power));
             if (value.compareTo(BigDecimal.valueOf(VALUE_MAX)) > 0) {
                 throw new IllegalArgumentException(
-                        "the limit on " + word() + " is too large; '" + NONE + "' is no limit");
+                        "the limit on " + word() + " is too large; '" + NONE + "' removes the limit");
             }
             // In some countries, 5.000 is five thousand.
             if (value.longValue() > 0 && (power > 0 || !typed.contains("."))) {
                 return value.longValue();
             }
         }
-        throw new IllegalArgumentException(
-                "the limit on " + word() + " is a whole number above 0, such as " + examples + "; or '" + NONE + "'");
+        throw new IllegalArgumentException("the limit on " + word() + " must be a whole number above 0, such as "
+                + examples + "; or '" + NONE + "'");
     }
 
     /** A value in the shortest form that {@link #read} returns exactly. */

@@ -17,7 +17,7 @@ public final class CannotStartException extends Exception {
     }
 
     static CannotStartException notExecutable(String program) {
-        return new CannotStartException(program + " can't be executed", NOT_EXECUTABLE);
+        return new CannotStartException(program + " cannot be executed", NOT_EXECUTABLE);
     }
 
     /** The exit code for the command: 127 if there is no such program, otherwise 126. */

@@ -151,7 +151,7 @@ public final class ChangeRunner implements WatchListener {
         try {
             Optional<RunInput> input = RunInput.of(event, reader);
             if (input.isEmpty()) {
-                remarks.accept("no run for " + event.type() + " of " + event.path()
+                remarks.accept("the program was not run for " + event.type() + " of " + event.path()
                         + ": its data is no longer kept, and the znode is gone or may not be read");
             }
             return input;
@@ -220,7 +220,7 @@ public final class ChangeRunner implements WatchListener {
             handled(change.position());
         }
         if (insists && !hasSucceeded && !wasBehind && file != null && !done.isDone()) {
-            remarks.accept(file.path() + " stays before this event, so the next start repeats it");
+            remarks.accept(file.path() + " is not advanced past this event, so the next start repeats it");
         }
     }
 
@@ -235,7 +235,7 @@ public final class ChangeRunner implements WatchListener {
             if (code == 0 || done.isDone()) {
                 return !done.isDone();
             }
-            String ending = words.get(0) + " ended with exit code " + code + " at " + type + " of " + path;
+            String ending = words.get(0) + " exited with code " + code + " at " + type + " of " + path;
             if (attempt <= times.retries()) {
                 long pauseMs = times.pauseAfter(attempt).toMillis();
                 remarks.accept(ending + "; retry " + attempt + " of " + times.retries() + " in " + pauseMs + " ms");

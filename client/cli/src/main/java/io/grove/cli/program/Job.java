@@ -67,7 +67,7 @@ public final class Job implements AutoCloseable {
         try {
             keeper = Keeper.start(mark);
         } catch (IOException e) {
-            throw CannotStartException.notExecutable("/bin/sh, which watches over the program,");
+            throw CannotStartException.notExecutable("/bin/sh, which supervises the program,");
         }
         try {
             Child program =

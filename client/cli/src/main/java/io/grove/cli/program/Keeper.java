@@ -39,7 +39,7 @@ final class Keeper implements AutoCloseable {
             script.transferTo(shell.getOutputStream());
             shell.getOutputStream().flush();
             if (answer.read() < 0) {
-                throw new IOException("/bin/sh has ended at once");
+                throw new IOException("/bin/sh exited immediately");
             }
         }
         return new Keeper(shell);

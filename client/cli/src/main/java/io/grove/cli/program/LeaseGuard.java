@@ -140,7 +140,7 @@ public record LeaseGuard(Supplier<Duration> remaining, CompletableFuture<Void> o
         } catch (TimeoutException e) {
             // The lease is looked at again.
         } catch (ExecutionException e) {
-            throw new IllegalStateException("the end of a program can't fail", e);
+            throw new IllegalStateException("the end of a program cannot fail", e);
         }
     }
 }

@@ -69,7 +69,7 @@ public record ResumeFile(Path path) {
             return Optional.of(Position.UNKNOWN);
         }
         if (words.length > 2 || !words[0].matches("\\d{1,18}") || !(words.length < 2 || words[1].matches("\\d{1,9}"))) {
-            throw new IOException("it does not have the form of such a file");
+            throw new IOException("it is not a resume file");
         }
         return Optional.of(new Position(Long.parseLong(words[0]), words.length < 2 ? 0 : Integer.parseInt(words[1])));
     }

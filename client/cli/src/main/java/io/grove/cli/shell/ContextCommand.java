@@ -32,10 +32,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "context",
         description = {
-            "Names connections, for users of several ensembles: servers, certificates and the file of a password.",
-            "--context NAME or GROVE_CONTEXT selects one for a command, 'grove context use' for all commands of this"
-                    + " user that have neither --servers nor a variable that says how to connect.",
-            "They are in $XDG_CONFIG_HOME/grove/contexts.properties, by default in ~/.config."
+            "Manages saved connections. A context names an ensemble's servers, certificates and credentials file.",
+            "--context NAME or GROVE_CONTEXT selects a context for one command. 'grove context use' sets the"
+                    + " default for your commands that have neither --servers nor a connection variable.",
+            "Contexts are stored in $XDG_CONFIG_HOME/grove/contexts.properties, by default below ~/.config."
         },
         subcommands = {
             ContextCommand.Add.class,
@@ -97,7 +97,7 @@ final class ContextCommand {
     /** {@code add}: adds a context. */
     @Command(name = "add", description = "Saves a connection under a name. The files are not copied.")
     static final class Add extends Step {
-        @Parameters(index = "0", paramLabel = "NAME", description = "Its name.")
+        @Parameters(index = "0", paramLabel = "NAME", description = "The context's name.")
         private String name = "";
 
         @Option(
@@ -109,19 +109,22 @@ final class ContextCommand {
         @SuppressWarnings("NullAway.Init") // The option is required.
         private ClientConfig servers;
 
-        @Option(names = "--tls-ca", paramLabel = "FILE", description = "Authority of their certificates.")
+        @Option(names = "--tls-ca", paramLabel = "FILE", description = "The CA of the members' certificates.")
         private @Nullable Path authority;
 
-        @Option(names = "--tls-cert", paramLabel = "FILE", description = "Certificate to show to members.")
+        @Option(names = "--tls-cert", paramLabel = "FILE", description = "The client certificate.")
         private @Nullable Path certificate;
 
-        @Option(names = "--tls-key", paramLabel = "FILE", description = "Its private key.")
+        @Option(names = "--tls-key", paramLabel = "FILE", description = "The client's private key.")
         private @Nullable Path key;
 
-        @Option(names = "--tls-ca-password-file", paramLabel = "FILE", description = "Has the trust store's password.")
+        @Option(
+                names = "--tls-ca-password-file",
+                paramLabel = "FILE",
+                description = "A file with the trust store's password.")
         private @Nullable Path authorityPassword;
 
-        @Option(names = "--tls-key-password-file", paramLabel = "FILE", description = "Has the key's password.")
+        @Option(names = "--tls-key-password-file", paramLabel = "FILE", description = "A file with the key's password.")
         private @Nullable Path keyPassword;
 
         @Option(
@@ -133,10 +136,13 @@ final class ContextCommand {
         @Option(names = "--token-file", paramLabel = "FILE", description = "A file with your token.")
         private @Nullable Path tokenFile;
 
-        @Option(names = "--token-command", paramLabel = "COMMAND", description = "A shell command that prints it.")
+        @Option(
+                names = "--token-command",
+                paramLabel = "COMMAND",
+                description = "A shell command that prints your token.")
         private @Nullable String tokenCommand;
 
-        @Option(names = "--replace", description = "Replaces the one with this name.")
+        @Option(names = "--replace", description = "Replaces an existing context with this name.")
         private boolean isReplacing;
 
         @Option(names = "--use", description = "Also makes it the default context.")
@@ -165,11 +171,11 @@ final class ContextCommand {
                             .filter(Objects::nonNull)
                             .count()
                     > 1) {
-                throw new ContextException("--token-file, --token-command and --auth-file exclude each other");
+                throw new ContextException("--token-file, --token-command and --auth-file are mutually exclusive");
             }
             if (tokenCommand != null) {
                 if (tokenCommand.isBlank()) {
-                    throw new ContextException("--token-command is empty; it takes a command that prints a token");
+                    throw new ContextException("--token-command is empty; it requires a command that prints a token");
                 }
                 values.put(Context.TOKEN_COMMAND, tokenCommand.strip());
             }
@@ -200,13 +206,13 @@ final class ContextCommand {
     }
 
     /** {@code use}: selects the context in use. */
-    @Command(name = "use", description = "Makes a context the default of this user.")
+    @Command(name = "use", description = "Sets your default context.")
     static final class Use extends Step {
         @Parameters(
                 index = "0",
                 arity = "0..1",
                 paramLabel = "NAME",
-                description = "Its name; - is the one that was the default before. Without it: no context")
+                description = "The context's name; - means the previous default. Without NAME, the default is cleared.")
         private String name = "";
 
         @Override
@@ -232,7 +238,7 @@ final class ContextCommand {
     /** {@code remove}: removes a context. */
     @Command(name = "remove", aliases = "rm", description = "Removes a context.")
     static final class Remove extends Step {
-        @Parameters(index = "0", paramLabel = "NAME", description = "Its name.")
+        @Parameters(index = "0", paramLabel = "NAME", description = "The context's name.")
         private String name = "";
 
         @Override

@@ -32,10 +32,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "edit",
         description = {
-            "Opens the data of a znode in $VISUAL or $EDITOR, by default vi, and sets it when the editor has ended.",
-            "Refused when another client has set it meanwhile; the edited text is then kept in a file.",
-            "The variable is not given to a shell: it is the name of a program, which may have spaces, or words of"
-                    + " which those with spaces are in quotes."
+            "Edits a znode's data in $VISUAL or $EDITOR. The default editor is vi. The data is set when the editor"
+                    + " exits.",
+            "The write is rejected if another client has changed the znode; your text is then kept in a file.",
+            "The variable is not passed to a shell. It is either a program name, which may contain spaces, or a"
+                    + " program with arguments, in which words with spaces are quoted."
         })
 public final class EditCommand extends ConnectedCommand {
     private static final int NAME_MAX = 60;
@@ -123,7 +124,7 @@ public final class EditCommand extends ConnectedCommand {
 
     private int unchanged(int code) {
         if (code != 0) {
-            output().failure("NOT_EDITED", "the editor has ended with exit code " + code, Optional.of(path));
+            output().failure("NOT_EDITED", "the editor exited with code " + code, Optional.of(path));
             return GroveCli.REFUSED;
         }
         output().remark("nothing was changed");

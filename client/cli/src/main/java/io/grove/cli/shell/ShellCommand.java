@@ -31,14 +31,14 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
         name = "shell",
         description = {
-            "Runs the client commands interactively, with completion of commands and paths.",
-            "All of them share one session: an ephemeral lives until the shell ends.",
+            "Runs commands interactively, with completion of commands and paths.",
+            "All commands share one session, so an ephemeral znode lives until the shell exits.",
             "Quotes, backslashes and comments work as in a POSIX shell; nothing is expanded.",
-            "Commands from a file or pipe end with the first one that fails, and with its exit code.",
-            "There, a line is read literally if it is a valid command in that way, so that JSON needs no quotes."
+            "A script from a file or pipe stops at the first failing command, and returns its exit code.",
+            "A script's line is read literally if that gives a valid command, so that JSON needs no quotes."
         })
 public final class ShellCommand extends ConnectedCommand {
-    @Option(names = "--posix", description = "Reads no line of a file or pipe literally.")
+    @Option(names = "--posix", description = "Applies POSIX quoting to every line of a script.")
     private boolean isPosix;
 
     @Override
@@ -95,7 +95,8 @@ public final class ShellCommand extends ConnectedCommand {
         for (ParseResult part = parsed; part != null; part = part.subcommand()) {
             for (String option : ConnectionOptions.givenTo(part)) {
                 throw new ParameterException(
-                        part.commandSpec().commandLine(), option + " is given to 'grove shell', for all its commands");
+                        part.commandSpec().commandLine(),
+                        option + " must be given to 'grove shell' itself, and applies to all its commands");
             }
         }
         return GroveCli.execute(parsed);

@@ -51,7 +51,7 @@ public final class ShellRoot implements ClientSource {
 
     @Command(
             name = "auth",
-            description = "Proves an identity, such as digest:user:password, for the rest of the session.")
+            description = "Authenticates with credentials, such as digest:user:password, for the rest of the session.")
     int authenticate(
             @Parameters(paramLabel = "SCHEME:PROOF", converter = Texts.CredentialText.class) Credential credential)
             throws InterruptedException {

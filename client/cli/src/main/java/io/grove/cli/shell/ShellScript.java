@@ -60,7 +60,7 @@ final class ShellScript {
             }
             return code;
         } catch (CharacterCodingException e) {
-            Output.say(commands.getErr(), "grove: the commands are not text in UTF-8");
+            Output.say(commands.getErr(), "grove: the commands are not UTF-8 text");
             return GroveCli.USAGE;
         }
     }
@@ -111,8 +111,7 @@ final class ShellScript {
             hasRemarked = true;
             Output.say(
                     commands.getErr(),
-                    "grove: line " + lineNumber
-                            + " is read literally; with --posix it has the meaning that it has in sh");
+                    "grove: line " + lineNumber + " is read literally; --posix would interpret it as sh does");
         }
         return true;
     }

@@ -78,7 +78,8 @@ public final class AccessLists {
     }
 
     static GroveException changed(String path) {
-        return new GroveException(Reason.BAD_VERSION, path + " has changed meanwhile: try again", Facts.ofPath(path));
+        return new GroveException(
+                Reason.BAD_VERSION, path + " has changed in the meantime: try again", Facts.ofPath(path));
     }
 
     /** Whether a list lacks hashes of passwords. The ensemble shows them to administrators of a znode only. */

@@ -19,7 +19,7 @@ public final class Commits {
     private static final int BYTES_MAX = 512 << 10;
 
     /** The end of the message for operations that are too large for one commit. */
-    static final String IN_PARTS = "; --in-parts commits it piece by piece";
+    static final String IN_PARTS = "; --in-parts commits it in parts";
 
     /** A path that no znode has, in practice. */
     private static final String ABSENT = "/" + UUID.randomUUID();
@@ -44,7 +44,7 @@ public final class Commits {
             try {
                 zxid = grove.commit(part).zxid();
             } catch (GroveException e) {
-                throw with(explained(e), "; " + done + " of " + operations.size() + " changes were made before");
+                throw with(explained(e), "; " + done + " of " + operations.size() + " changes had already been made");
             }
             done += part.size();
         }
@@ -112,7 +112,7 @@ public final class Commits {
 
     private static GroveException explained(GroveException failure) {
         return switch (failure.reason()) {
-            case BAD_VERSION, NOT_EMPTY -> with(failure, "; another client has changed it meanwhile");
+            case BAD_VERSION, NOT_EMPTY -> with(failure, "; another client has changed it in the meantime");
             default -> failure;
         };
     }

@@ -67,7 +67,7 @@ public record Copy(String to, List<Operation> creations, Map<String, Long> count
             throw new GroveException(
                     Reason.NODE_EXISTS,
                     to + " is an unfinished copy, and " + znode.path() + " differs from the source; nothing was"
-                            + " changed. If nothing in it is needed, 'grove rm -r " + to + "' makes room",
+                            + " changed. If nothing in it is needed, 'grove rm -r " + to + "' removes it",
                     Facts.ofPath(znode.path()));
         }
     }

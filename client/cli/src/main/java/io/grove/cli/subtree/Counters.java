@@ -125,7 +125,8 @@ record Counters(Map<String, Long> skips) {
                     .filter(list -> !caller.may(Set.of(Permission.DELETE), list))
                     .isPresent()) {
                 permitted.remove(parent);
-                incomplete.accept("without DELETE on " + parent + ", its sequence numbers stay behind the new names");
+                incomplete.accept(
+                        "without DELETE on " + parent + ", its sequence counter stays lower than the new names");
             }
         }
         return new Counters(permitted);

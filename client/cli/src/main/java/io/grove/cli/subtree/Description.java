@@ -204,7 +204,8 @@ public final class Description {
                 putData(path, scalar.decoded(), field.key());
             } else {
                 throw field.key()
-                        .wrong("'" + SELF + "' has the data, or the fields " + DATA + " or " + BASE64 + ", and " + ACL);
+                        .wrong("'" + SELF + "' must contain the data, or the fields " + DATA + " or " + BASE64
+                                + ", and " + ACL);
             }
         }
     }
@@ -223,7 +224,7 @@ public final class Description {
     private void putList(String path, Acl list, Node where) {
         Content before = znodes.getOrDefault(path, Content.ANY);
         if (before.list() != null && !before.list().equals(list)) {
-            throw where.wrong(path + " is described twice, with different access control lists");
+            throw where.wrong(path + " is described twice, with different ACLs");
         }
         znodes.put(path, new Content(before.isGiven(), before.data(), list));
     }
@@ -233,7 +234,7 @@ public final class Description {
         List<AclEntry> entries = new ArrayList<>();
         for (Node item : node instanceof Node.Sequence sequence ? sequence.items() : List.of(node)) {
             if (!(item instanceof Scalar scalar)) {
-                throw item.wrong("an entry of " + ACL + " is a text, such as \"world:anyone:r\"");
+                throw item.wrong("an entry of " + ACL + " must be a string, such as \"world:anyone:r\"");
             }
             spend(0, scalar.text().length(), item);
             int known = entries.size();
@@ -269,6 +270,6 @@ public final class Description {
         if (node instanceof Mapping mapping) {
             return mapping.fields();
         }
-        throw node.wrong("a znode is its data, or a mapping from the names of its children; a list is neither");
+        throw node.wrong("a znode must be a string with its data or a mapping of its children, not a list");
     }
 }

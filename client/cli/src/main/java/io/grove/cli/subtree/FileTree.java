@@ -30,7 +30,7 @@ public final class FileTree {
         }
         Path parent = to.toAbsolutePath().getParent();
         if (parent == null || !Files.isDirectory(parent)) {
-            throw new IOException("there is no folder for " + to);
+            throw new IOException("there is no directory for " + to);
         }
         Path partial = Files.createTempDirectory(parent, ".grove-part");
         try {
@@ -69,7 +69,7 @@ public final class FileTree {
                 }
             } catch (FileAlreadyExistsException e) {
                 throw new IOException(
-                        "two znodes have the file name of " + entry.getValue().path(), e);
+                        "two znodes map to the file name of " + entry.getValue().path(), e);
             }
         }
     }

@@ -133,7 +133,7 @@ public final class FolderRead {
     private void addFolder(Path folder, Path shown, String to, Runnable afterFile) throws IOException {
         Path real = resolve(folder);
         if (open.stream().anyMatch(above -> above.startsWith(real))) {
-            losses.add("links that lead in a circle are left out", List.of(shown.toString()));
+            losses.add("circular links are left out", List.of(shown.toString()));
             return;
         }
         create(to, null);
@@ -219,8 +219,8 @@ public final class FolderRead {
     private void create(String path, byte @Nullable [] data) throws IOException {
         bytesLeft -= BYTES_PER_ZNODE + path.length() + (data == null ? 0 : data.length);
         if (bytesLeft < 0) {
-            throw new IOException("the files up to " + path + " are too much for the memory of this command: copy the"
-                    + " folders one by one");
+            throw new IOException("exceed the memory of this command: copy the directories one by one " + path
+                    + " are too much for the memory of this command: copy the directories one by one");
         }
         CreateOptions options = choice.options();
         operations.add(

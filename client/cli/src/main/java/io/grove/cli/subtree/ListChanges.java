@@ -63,12 +63,12 @@ final class ListChanges {
                 writing.run(operations, counters, Optional.empty(), () -> {});
             }
         } catch (GroveException e) {
-            throw done == 0 ? e : Commits.with(e, "; only access control lists were set before: " + done);
+            throw done == 0 ? e : Commits.with(e, "; only these ACLs had already been set: " + done);
         }
         try {
             InterimLists.set(writing.grove(), afterwards);
         } catch (GroveException e) {
-            throw Commits.with(e, "; all changes but those of access control lists were made");
+            throw Commits.with(e, "; all changes except the ACL changes were made");
         }
     }
 

@@ -62,13 +62,13 @@ public record Move(int moved, long zxid, List<String> losses) {
     private static void refuseLosses(TreeCopy source) {
         if (!source.ephemerals().isEmpty()) {
             throw new IllegalArgumentException(
-                    "ephemerals belong to other sessions, and can't be moved: " + Losses.first(source.ephemerals()));
+                    "ephemerals belong to other sessions, and cannot be moved: " + Losses.first(source.ephemerals()));
         }
         List<String> hidden = source.withHiddenEntries();
         if (!hidden.isEmpty()) {
             throw new GroveException(
                     Reason.NO_AUTH,
-                    "without ADMIN the hashes of other users are hidden, and a move would take their rights to "
+                    "without ADMIN, other users' password hashes are hidden, and a move would remove their access to "
                             + Losses.first(hidden) + "; nothing was changed. 'grove cp' makes a copy without them",
                     Facts.ofPath(hidden.get(0)));
         }

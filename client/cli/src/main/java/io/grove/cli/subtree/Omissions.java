@@ -36,26 +36,26 @@ public final class Omissions {
     /** The same with the paths of the quotas. */
     public static List<String> of(Subtree subtree, Map<String, Acl> lists, int depth, List<String> quotas) {
         Omissions omissions = new Omissions(subtree);
-        omissions.add("the description lacks ephemerals", ofKind(NodeKind.EPHEMERAL));
-        omissions.add("the description lacks znodes with a time to live, and what is below them", ofKind(NodeKind.TTL));
-        omissions.add("the description has containers as persistent znodes", ofKind(NodeKind.CONTAINER));
+        omissions.add("the description omits ephemerals", ofKind(NodeKind.EPHEMERAL));
+        omissions.add("the description omits TTL znodes and their descendants", ofKind(NodeKind.TTL));
+        omissions.add("the description shows containers as persistent znodes", ofKind(NodeKind.CONTAINER));
         omissions.add(
-                "the description lacks znodes that were deleted meanwhile",
+                "the description omits znodes that were deleted in the meantime",
                 znode -> Subtree.isLasting(subtree.root(), znode) && !lists.containsKey(znode.path()));
         omissions.add(
-                "without ADMIN, the description lacks the hashes of passwords in access control lists",
+                "without ADMIN, the description omits the password hashes in ACLs",
                 znode -> AccessLists.isHidden(lists.getOrDefault(znode.path(), Acl.open())));
         omissions.add(
-                "because of --depth, the description lacks the children of znodes",
+                "because of --depth, the description omits the children of znodes",
                 znode -> znode.stat().numChildren() > 0 && level(znode.path()) - level(subtree.top()) == depth);
         Map<String, Long> counters = Counters.afterNames(omissions.znodes.stream()
                 .filter(znode -> Subtree.isLasting(subtree.root(), znode))
                 .map(znode -> Operation.create(znode.path(), null, CreateOptions.persistent()))
                 .toList());
         omissions.add(
-                "the description lacks the next sequence numbers of parents, which continue after their highest child",
+                "the description omits the sequence counters of parents, which continue after their highest child",
                 znode -> Counters.of(znode.stat()) > counters.getOrDefault(znode.path(), Long.MAX_VALUE));
-        omissions.add("the description lacks quotas", quotas);
+        omissions.add("the description omits quotas", quotas);
         return omissions.sentences;
     }
 

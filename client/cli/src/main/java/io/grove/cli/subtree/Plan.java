@@ -159,7 +159,7 @@ public final class Plan {
         }
         Acl list = own == null || (AccessLists.isHidden(own) && defaultList != null) ? defaultList : own;
         if (own != null && list != null && AccessLists.isHidden(list)) {
-            throw hidden(path, ", or give the list with --acl");
+            throw hidden(path, ", or give the ACL with --acl");
         }
         CreateOptions options = CreateOptions.persistent().withParents(CreateParents.PERSISTENT);
         changes.add(new Change(Kind.CREATE, path, null, content.data(), null, own == null ? null : list));
@@ -208,8 +208,8 @@ public final class Plan {
     private static GroveException hidden(String path, String alternative) {
         return refused(
                 path,
-                "the access control list of " + path + " in the file lacks the hashes of passwords: run 'grove tree'"
-                        + " with ADMIN on the original" + alternative);
+                "the ACL of " + path + " in the file lacks password hashes: run 'grove tree' with ADMIN on the original"
+                        + alternative);
     }
 
     private static GroveException refused(String path, String why) {

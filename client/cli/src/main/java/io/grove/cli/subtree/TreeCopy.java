@@ -164,16 +164,18 @@ public final class TreeCopy {
         Losses losses = new Losses()
                 .add("ephemerals are left out", ephemerals())
                 .add("versions of more than 15 digits restart", paths(TreeCopy::hasTooHighVersion))
-                .add("times to live restart", paths(znode -> znode.stat().ttlMs() > 0))
-                .add("empty containers restart their numbers, and stay until they have had a child", emptyContainers())
+                .add("TTLs restart", paths(znode -> znode.stat().ttlMs() > 0))
                 .add(
-                        "without ADMIN the hashes of other users are hidden, so their entries in access control lists"
+                        "empty containers restart their sequence numbers, and remain until they have had a child",
+                        emptyContainers())
+                .add(
+                        "without ADMIN, other users' password hashes are hidden, so their ACL entries"
                                 + (caller.proven().isPresent() ? " now name you" : " are left out"),
                         withHiddenEntries());
         List<String> sentences = new ArrayList<>(losses.sentences());
         for (String quota : quotas) {
-            sentences.add("the quota of " + quota + " stays there; 'grove quota set' gives "
-                    + Subtree.join(to, Subtree.end(from.top(), quota)) + " one");
+            sentences.add("the quota of " + quota + " is not copied; 'grove quota set' gives "
+                    + Subtree.join(to, Subtree.end(from.top(), quota)) + " a quota");
         }
         return sentences;
     }
@@ -182,12 +184,12 @@ public final class TreeCopy {
     public List<String> lossesInFiles() {
         return new Losses()
                 .add(
-                        "files keep no access control lists",
+                        "ACLs are not copied to files",
                         paths(znode -> !shown(znode).equals(Acl.open())))
                 .add(
-                        "ephemerals, containers and znodes with a time to live become ordinary files and folders",
+                        "ephemeral, container and TTL znodes become ordinary files and directories",
                         paths(znode -> znode.stat().kind() != NodeKind.PERSISTENT))
-                .add("files keep no quotas", quotas)
+                .add("quotas are not copied to files", quotas)
                 .sentences();
     }
 }

@@ -27,8 +27,8 @@ public final class TypedPasswords {
             list = Acl.parse(text);
         } catch (IllegalArgumentException e) {
             throw text.contains("digest:")
-                    ? new IllegalArgumentException("a list is SCHEME:ID:PERMISSIONS, comma separated, such as"
-                            + " digest:USER:HASH:rwcda,world:anyone:r")
+                    ? new IllegalArgumentException(
+                            "an ACL is SCHEME:ID:PERMISSIONS, comma separated, such as digest:USER:HASH:rwcda,world:anyone:r")
                     : e;
         }
         list.entries().forEach(entry -> refuse(entry.identity()));

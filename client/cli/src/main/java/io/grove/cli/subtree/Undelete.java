@@ -131,7 +131,7 @@ public final class Undelete {
         Listed present = now.get(path);
         if (isEphemeral(old)) {
             if (present == null || !isEphemeral(present)) {
-                note("ephemerals never return; their owners have to create them again", path);
+                note("ephemerals are never restored; their owners must create them again", path);
             }
         } else if (present != null) {
             compare(path, old, present);
@@ -143,10 +143,10 @@ public final class Undelete {
         } else if (path.equals(choice.top()) && !now.containsKey(Subtree.parent(path))) {
             throw new GroveException(
                     Reason.NO_NODE,
-                    "the parent of " + path + " does not exist, and can't be restored: create it first",
+                    "the parent of " + path + " does not exist, and cannot be restored: create it first",
                     Facts.ofPath(Subtree.parent(path)));
         } else {
-            note("znodes below one that is ephemeral now are left out", path);
+            note("znodes below a znode that is now ephemeral are left out", path);
         }
     }
 
@@ -164,7 +164,7 @@ public final class Undelete {
             counters.put(path, nextSequence(old));
         }
         if (old.znode().stat().ttlMs() > 0) {
-            note("times to live restart", path);
+            note("TTLs restart", path);
         }
     }
 
@@ -197,7 +197,7 @@ public final class Undelete {
         Stat stat = present.znode().stat();
         if (stat.kind() != old.znode().stat().kind()
                 || stat.ttlMs() != old.znode().stat().ttlMs()) {
-            note("another kind or time to live stays; to restore it, delete the znode first", path);
+            note("a changed kind or TTL is not restored; delete the znode first to restore it", path);
         }
         if (isEphemeral(present)) {
             return;
@@ -206,7 +206,7 @@ public final class Undelete {
         boolean isSameData = Arrays.equals(present.znode().data(), data);
         if (!choice.isOverwriting()) {
             if (!isSameData || !isSameList) {
-                note("changed data or lists stay; --overwrite restores them", path);
+                note("changed data and ACLs are kept; --overwrite restores them", path);
             }
             return;
         }

@@ -108,7 +108,7 @@ record TimeText(Instant now, Map<String, String> environment) {
 
     private Instant ago(String text) {
         if (text.startsWith("+")) {
-            throw new IllegalArgumentException("a duration means the past, so it has no +");
+            throw new IllegalArgumentException("a duration refers to the past, so it cannot have a +");
         }
         String duration = text.replaceFirst("^(now ?)?- ?| ago$", "").replaceFirst("^an? ", "1 ");
         Matcher months = MONTHS_AGO.matcher(duration);
@@ -154,7 +154,7 @@ record TimeText(Instant now, Map<String, String> environment) {
             return local.toInstant(
                     (offsets.isEmpty() ? zone.around(local) : offsets).get(0).value());
         }
-        throw new IllegalArgumentException("the change of the clock " + (offsets.isEmpty() ? "skips" : "repeats")
+        throw new IllegalArgumentException("the clock change " + (offsets.isEmpty() ? "skips" : "repeats")
                 + " this time, so add "
                 + zone.around(local).stream()
                         .map(offset -> offset.value().toString())
@@ -181,8 +181,8 @@ record TimeText(Instant now, Map<String, String> environment) {
             return Zone.of(ZoneOffset.ofHoursMinutes(sign * number(offset.group(2)), sign * number(offset.group(3))));
         }
         return LocalZone.named(name)
-                .orElseThrow(
-                        () -> new IllegalArgumentException("its end is no zone such as Z, +01:00 or Europe/Paris"));
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "it does not end with a time zone such as Z, +01:00 or Europe/Paris"));
     }
 
     private static LocalTime timeOfDay(Matcher clock) {

@@ -10,7 +10,8 @@ import picocli.CommandLine.Mixin;
 /** {@code grove count}: the number and size of a znode's descendants. */
 @Command(
         name = "count",
-        description = "Prints the number of descendants of a znode, and the bytes of their data and its own.")
+        description = "Counts a subtree's znodes and bytes. Prints the number of descendants, and the data size of the"
+                + " znode and its descendants.")
 public final class CountCommand extends ReaderCommand {
     @Mixin
     private final ReadArguments read = new ReadArguments();

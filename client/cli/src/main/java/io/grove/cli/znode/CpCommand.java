@@ -33,12 +33,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "cp",
         description = {
-            "Copies a znode to another path, which must not exist, with its access control list, version and"
-                    + " sequence numbers."
-                    + " What the copy lacks, such as ephemerals and quotas, is named on the standard error. After an"
-                    + " interruption, the same command continues.",
-            "file:NAME is a file or folder: a file is a znode with data, a folder one with children. Links are"
-                    + " followed, and a volume of Kubernetes is read in one version."
+            "Copies a znode or subtree, also to or from files. The destination must not exist. ACLs, versions and"
+                    + " sequence numbers are kept; omissions, such as ephemerals and quotas, are listed on standard"
+                    + " error. After an interruption, repeat the command to continue.",
+            "file:NAME is a file (a znode with data) or a directory (a znode with children). Links are followed,"
+                    + " and a Kubernetes volume is read in one consistent version."
         })
 public final class CpCommand extends ClientCommand {
     private static final String FILE = "file:";
@@ -51,7 +50,7 @@ public final class CpCommand extends ClientCommand {
 
     @Option(
             names = {"-r", "--recursive"},
-            description = "With all descendants, in one step.")
+            description = "Also copies all descendants, atomically.")
     private boolean isRecursive;
 
     @Option(
@@ -59,20 +58,20 @@ public final class CpCommand extends ClientCommand {
             description = "Creates missing parents, too.")
     private boolean withParents;
 
-    @Option(names = "--in-parts", description = "Copies a tree that is too large for one step piece by piece.")
+    @Option(names = "--in-parts", description = "Uses several commits if the tree is too large for one.")
     private boolean isInParts;
 
     @Option(
             names = "--acl",
             paramLabel = "ACL",
-            description = "From files: the access control list of the znodes. Default: everyone may do everything",
+            description = "From files: the ACL of the znodes. Default: world:anyone:rwcda",
             converter = Texts.AclText.class)
     private @Nullable Acl acl;
 
     @Option(
             names = "--exclude",
             paramLabel = "PATTERN",
-            description = "From files: leaves out files and folders with such a name, as in '*.tmp'. Repeatable.")
+            description = "From files: skips files and directories whose name matches, as in '*.tmp'. May be repeated.")
     private List<String> excluded = new ArrayList<>();
 
     @Mixin
@@ -83,7 +82,7 @@ public final class CpCommand extends ClientCommand {
         boolean isFromFile = from.startsWith(FILE);
         boolean isToFile = to.startsWith(FILE);
         if (isFromFile && isToFile) {
-            throw wrongUsage("one of the two is a znode; 'cp' of the system copies files");
+            throw wrongUsage("FROM or TO must be a znode; use the system's 'cp' to copy files");
         }
         if (from.equals(FILE) || to.equals(FILE)) {
             throw wrongUsage("the name after " + FILE + " is missing");
@@ -141,7 +140,7 @@ public final class CpCommand extends ClientCommand {
 
     private PathMatcher glob(String pattern) {
         if (pattern.contains("/")) {
-            throw wrongUsage("--exclude " + pattern + ": the pattern is for names, and has no /");
+            throw wrongUsage("--exclude " + pattern + ": the pattern matches names, so it cannot contain /");
         }
         try {
             return FileSystems.getDefault().getPathMatcher("glob:" + pattern);
@@ -160,7 +159,7 @@ public final class CpCommand extends ClientCommand {
 
     private void requireRecursive(String what) {
         if (!isRecursive) {
-            throw wrongUsage(what + " has others below it; -r copies them, too");
+            throw wrongUsage(what + " has children; -r copies them, too");
         }
     }
 

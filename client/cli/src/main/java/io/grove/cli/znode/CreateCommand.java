@@ -24,7 +24,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code grove create}: creates a znode. */
-@Command(name = "create", description = "Creates a znode; with -s a number is appended. With -e it lives until Ctrl-C.")
+@Command(name = "create", description = "Creates a znode. With -e, the command keeps its session open until Ctrl-C.")
 public final class CreateCommand extends ClientCommand {
     @Mixin
     private final WriteArguments write = new WriteArguments();
@@ -32,7 +32,7 @@ public final class CreateCommand extends ClientCommand {
     @Option(names = "-e", description = "Ephemeral: deleted when its session ends.")
     private boolean isEphemeral;
 
-    @Option(names = "-s", description = "Sequential: a number is appended that never repeats.")
+    @Option(names = "-s", description = "Sequential: appends an increasing number to the name.")
     private boolean isSequential;
 
     @Option(names = "-c", description = "Container: deleted some time after its last child is gone.")
@@ -46,22 +46,21 @@ public final class CreateCommand extends ClientCommand {
     @Option(
             names = "--ttl",
             paramLabel = "TIME",
-            description = "Deleted when it has no children and its data was not set for this time, such as 30s.",
+            description = "TTL: deleted when it has no children and its data was not set for this time, such as 30s.",
             converter = ConnectionOptions.Time.class)
     private @Nullable Duration ttl;
 
     @Option(
             names = "--acl",
             paramLabel = "ACL",
-            description =
-                    "Access control list; 'grove acl --help' explains the format. Default: everyone may do everything",
+            description = "The ACL; 'grove acl --help' explains the format. Default: world:anyone:rwcda",
             converter = Texts.AclText.class)
     private @Nullable Acl acl;
 
     @Option(
             names = "--if-exists",
             paramLabel = "WHAT",
-            description = "When it exists: fail, keep (change nothing) or set_data. Default: ${DEFAULT-VALUE}")
+            description = "If the znode exists: fail, keep (change nothing) or set_data. Default: ${DEFAULT-VALUE}")
     private IfExists ifExists = IfExists.FAIL;
 
     @Override
@@ -97,10 +96,10 @@ public final class CreateCommand extends ClientCommand {
 
     private CreateMode mode() {
         if (isContainer && (isEphemeral || isSequential)) {
-            throw wrongUsage("-c excludes -e and -s");
+            throw wrongUsage("-c cannot be combined with -e or -s");
         }
         if (ttl != null && (isEphemeral || isContainer)) {
-            throw wrongUsage("--ttl excludes -e and -c");
+            throw wrongUsage("--ttl cannot be combined with -e or -c");
         }
         if (ttl != null) {
             return isSequential ? CreateMode.TTL_SEQUENTIAL : CreateMode.TTL;

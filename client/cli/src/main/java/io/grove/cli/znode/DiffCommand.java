@@ -24,13 +24,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "diff",
         description = {
-            "Compares the data of a znode and its descendants with those of another one: + is new there, - is missing,"
-                    + " ~ has other data.",
-            "--at-zxid compares an earlier state with the present one, --with-context two ensembles."
+            "Compares the data of two subtrees. + means only in OTHER, - only in PATH, ~ different data.",
+            "--at-zxid compares an earlier state with the current one; --with-context compares two ensembles."
         },
         footer = {
             "",
-            "Exit codes: 0 no difference, 8 there are some, 1 you may not read everything; others as for all commands."
+            "Exit codes: 0 no differences, 8 differences, 1 you may not read everything; others as for all commands."
         })
 public final class DiffCommand extends ReaderCommand {
     /** Exit code: there are differences. */
@@ -52,8 +51,7 @@ public final class DiffCommand extends ReaderCommand {
 
     @Option(
             names = "--acls",
-            description =
-                    "Other access control lists are differences, too. Default: only the standard error names them")
+            description = "Also compares ACLs. By default, different ACLs are only mentioned on standard error.")
     private boolean withLists;
 
     @Override
@@ -86,8 +84,8 @@ public final class DiffCommand extends ReaderCommand {
         ChangeText.print(changes, output());
         counted.getOrDefault(false, List.of()).stream()
                 .findFirst()
-                .ifPresent(change -> output().incomplete(
-                                "access control lists differ, first at " + change.path() + "; --acls compares them"));
+                .ifPresent(change ->
+                        output().incomplete("ACLs differ, first at " + change.path() + "; --acls compares them"));
         return output().unread(gaps, changes.isEmpty() ? 0 : DIFFERENT);
     }
 }

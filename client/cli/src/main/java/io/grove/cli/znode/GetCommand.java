@@ -22,14 +22,14 @@ import picocli.CommandLine.Option;
 @Command(
         name = "get",
         description = {
-            "Prints the data of a znode: as text, or as hexadecimal digits if it is not text.",
-            "With --output value, --raw or --file a pipe or file gets the exact bytes, without a line end."
+            "Prints a znode's data. Data that is not text is printed in hexadecimal.",
+            "With --output value, --raw or --file, a pipe or file gets the exact bytes, without a newline."
         })
 public final class GetCommand extends ReaderCommand {
     @Mixin
     private final ReadArguments read = new ReadArguments();
 
-    @Option(names = "--stat", description = "With its metadata.")
+    @Option(names = "--stat", description = "Also prints its metadata.")
     private boolean withStat;
 
     @Option(names = "--raw", description = "The same as --output value.")
@@ -47,7 +47,9 @@ public final class GetCommand extends ReaderCommand {
         OutputFormat format = output().format();
         boolean isExact = isRaw || file != null || format == OutputFormat.VALUE;
         if (isExact && (withStat || format.hasFields() || (isRaw && isToFile))) {
-            throw wrongUsage("--raw and --file exclude each other, --stat, and all values of --output but 'value'");
+            throw wrongUsage(
+                    "--raw and --file cannot be combined with each other, with --stat, or with any --output except"
+                            + " 'value'");
         }
         Znode znode = reader.blocking().get(read.path(), read.options());
         if (isExact) {
@@ -91,7 +93,7 @@ public final class GetCommand extends ReaderCommand {
                 out.flush();
             }
         } catch (IOException e) {
-            throw wrongUsage("can't write " + (to == null ? "the data" : to) + ": " + e.getMessage());
+            throw wrongUsage("cannot write " + (to == null ? "the data" : to) + ": " + e.getMessage());
         }
     }
 }

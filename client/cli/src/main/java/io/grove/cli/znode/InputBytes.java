@@ -71,7 +71,7 @@ public final class InputBytes {
             return bytes;
         } catch (IOException e) {
             String why = e instanceof NoSuchFileException ? "there is no such file" : String.valueOf(e.getMessage());
-            throw new ParameterException(command.commandLine(), "can't read " + file + ": " + why, e);
+            throw new ParameterException(command.commandLine(), "cannot read " + file + ": " + why, e);
         }
     }
 }

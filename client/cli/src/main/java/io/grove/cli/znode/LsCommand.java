@@ -22,7 +22,7 @@ public final class LsCommand extends ReaderCommand {
 
     @Option(
             names = {"-l", "--stat"},
-            description = "With their metadata.")
+            description = "Also prints their metadata.")
     private boolean isLong;
 
     @Option(

@@ -13,12 +13,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "mv",
         description = {
-            "Moves a znode and all its descendants to another path, which must not exist, in one step: others see it at"
-                    + " one of the two paths. Refused when another client changes it meanwhile.",
-            "Access control lists, versions and sequence numbers are kept. Before feature level 2, versions restart,"
-                    + " and a parent that skips many numbers appears earlier.",
-            "Zxids and times to live restart. Quotas and watches stay with the old path. After an"
-                    + " interruption, the same command continues."
+            "Moves a subtree atomically. The destination must not exist. The move is rejected if another client"
+                    + " changes the subtree concurrently.",
+            "ACLs, versions and sequence numbers are kept. Below feature level 2, versions restart, and a parent"
+                    + " that must skip many sequence numbers appears before the rest.",
+            "Zxids and TTLs restart. Quotas and watches stay at the old path. After an interruption, repeat the"
+                    + " command to continue."
         })
 public final class MvCommand extends ClientCommand {
     @Parameters(index = "0", paramLabel = "FROM", description = "The znode.")
@@ -38,7 +38,7 @@ public final class MvCommand extends ClientCommand {
     @Override
     int run(GroveClient client) throws Exception {
         if (from.equals("/") || (to + "/").startsWith(from + "/")) {
-            throw wrongUsage(from + " can't be moved into itself");
+            throw wrongUsage(from + " cannot be moved into itself");
         }
         Move move;
         try {

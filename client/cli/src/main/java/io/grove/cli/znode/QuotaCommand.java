@@ -23,9 +23,7 @@ import picocli.CommandLine.Parameters;
 /** {@code grove quota}: the limits of parts of the tree. */
 @Command(
         name = "quota",
-        description =
-                "Limits how many znodes and bytes of data a part of the tree may have. The quotas of all ancestors"
-                        + " apply, too.",
+        description = "Limits the znodes and bytes in a subtree. The quotas of all ancestors apply, too.",
         subcommands = {QuotaCommand.Get.class, QuotaCommand.Ls.class, QuotaCommand.Set.class, QuotaCommand.Rm.class})
 public final class QuotaCommand {
     private QuotaCommand() {}
@@ -65,7 +63,7 @@ public final class QuotaCommand {
     }
 
     /** Reads a quota. */
-    @Command(name = "get", description = "Prints the quota of a path and its use.")
+    @Command(name = "get", description = "Prints a path's quota and usage.")
     static final class Get extends ReaderCommand {
         @Mixin
         private final ReadArguments read = new ReadArguments();
@@ -82,7 +80,8 @@ public final class QuotaCommand {
             name = "ls",
             description = {
                 "Prints all quotas at and below a path.",
-                "Reads all znodes there, and ends with 1 if you may not read some of them: their quotas are hidden."
+                "Reads the whole subtree, and exits with code 1 if you may not read all of it, because quotas may"
+                        + " be hidden."
             })
     static final class Ls extends ReaderCommand {
         @Parameters(index = "0", arity = "0..1", paramLabel = "PATH", description = "Default: ${DEFAULT-VALUE}")
@@ -111,21 +110,30 @@ public final class QuotaCommand {
     /** Sets a quota. */
     @Command(
             name = "set",
-            description = "Sets the quota of a path, which need not exist. Writes beyond a hard limit are refused.")
+            description = "Sets the quota of a path, which need not exist. Writes beyond a hard limit are rejected.")
     static final class Set extends ClientCommand {
         @Parameters(index = "0", paramLabel = "PATH", description = "The path.")
         private String path = "";
 
-        @Option(names = "--count", paramLabel = "N", description = "Largest number of znodes, the top one included.")
+        @Option(
+                names = "--count",
+                paramLabel = "N",
+                description = "Hard limit on znodes, including the subtree's root.")
         private @Nullable Long hardCount;
 
-        @Option(names = "--bytes", paramLabel = "N", description = "Largest number of bytes of data.")
+        @Option(names = "--bytes", paramLabel = "N", description = "Hard limit on bytes of data.")
         private @Nullable Long hardBytes;
 
-        @Option(names = "--soft-count", paramLabel = "N", description = "More znodes than this are reported.")
+        @Option(
+                names = "--soft-count",
+                paramLabel = "N",
+                description = "Soft limit on znodes; exceeding it is only reported.")
         private @Nullable Long softCount;
 
-        @Option(names = "--soft-bytes", paramLabel = "N", description = "More bytes of data than this are reported.")
+        @Option(
+                names = "--soft-bytes",
+                paramLabel = "N",
+                description = "Soft limit on bytes of data; exceeding it is only reported.")
         private @Nullable Long softBytes;
 
         @Override

@@ -27,7 +27,7 @@ final class ReadArguments {
     @Option(
             names = "--at-zxid",
             paramLabel = "ZXID",
-            description = "The state at this zxid; refused with COMPACTED if it is no longer kept.")
+            description = "Reads the state at this zxid; fails with COMPACTED if it is no longer kept.")
     private @Nullable Long atZxid;
 
     String path() {

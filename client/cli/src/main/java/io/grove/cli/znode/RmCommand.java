@@ -16,25 +16,25 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code grove rm}: deletes a znode. */
-@Command(name = "rm", description = "Deletes a znode: one without children, or with -r a whole subtree.")
+@Command(name = "rm", description = "Deletes a znode, or with -r a whole subtree.")
 public final class RmCommand extends ClientCommand {
     @Parameters(index = "0", paramLabel = "PATH", description = "The znode.")
     private String path = "";
 
-    @Option(names = "--version", paramLabel = "N", description = "Only if its version is this one.")
+    @Option(names = "--version", paramLabel = "N", description = "Only if the znode has this version.")
     private @Nullable Long version;
 
-    @Option(names = "--mzxid", paramLabel = "ZXID", description = "Only if its mzxid is this one.")
+    @Option(names = "--mzxid", paramLabel = "ZXID", description = "Only if the znode has this mzxid.")
     private @Nullable Long mzxid;
 
     @Option(
             names = {"-r", "--recursive"},
-            description = "Also deletes all its descendants, all or none.")
+            description = "Also deletes all descendants, atomically.")
     private boolean isRecursive;
 
     @Option(
             names = "--in-parts",
-            description = "With -r: a tree that is too large to go at once goes piece by piece, the top last.")
+            description = "With -r: uses several commits if the tree is too large for one, deleting its root last.")
     private boolean isInParts;
 
     @Override
@@ -42,7 +42,7 @@ public final class RmCommand extends ClientCommand {
         OptionalLong expectedVersion = Output.optional(version);
         OptionalLong expectedMzxid = Output.optional(mzxid);
         if (isInParts && !isRecursive) {
-            throw wrongUsage("--in-parts is for -r");
+            throw wrongUsage("--in-parts requires -r");
         }
         if (isRecursive) {
             OperationResult.TreeDeleted deleted =
@@ -76,7 +76,7 @@ public final class RmCommand extends ClientCommand {
             }
             throw new GroveException(
                     e.reason(),
-                    e.getMessage() + "; --in-parts deletes it piece by piece",
+                    e.getMessage() + "; --in-parts deletes it in parts",
                     GroveException.Facts.of(e.metadata()));
         }
     }

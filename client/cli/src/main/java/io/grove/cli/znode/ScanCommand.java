@@ -16,25 +16,22 @@ import picocli.CommandLine.Option;
 @Command(
         name = "scan",
         description = {
-            "Prints a znode and all its descendants in their state at one zxid: a parent before its children.",
-            "If you may not read everything, it prints the rest, says what is missing, and ends with 1."
+            "Lists a znode and all its descendants. They are read at one zxid, parents before children.",
+            "If you may not read everything, it prints the rest, reports what is missing, and exits with code 1."
         })
 public final class ScanCommand extends ReaderCommand {
     @Mixin
     private final ReadArguments read = new ReadArguments();
 
-    @Option(
-            names = "--depth",
-            paramLabel = "N",
-            description = "Only this number of levels below the znode. Default: all")
+    @Option(names = "--depth", paramLabel = "N", description = "Maximum depth below the znode. Default: unlimited")
     private @Nullable Integer depth;
 
-    @Option(names = "--data", description = "With their data.")
+    @Option(names = "--data", description = "Also prints their data.")
     private boolean withData;
 
     @Option(
             names = {"-l", "--stat"},
-            description = "With their metadata.")
+            description = "Also prints their metadata.")
     private boolean withStat;
 
     @Override

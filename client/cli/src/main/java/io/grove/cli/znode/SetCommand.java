@@ -11,15 +11,15 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code grove set}: sets the data of a znode. */
-@Command(name = "set", description = "Sets the data of a znode.")
+@Command(name = "set", description = "Sets a znode's data. Requires DATA or --file.")
 public final class SetCommand extends ClientCommand {
     @Mixin
     private final WriteArguments write = new WriteArguments();
 
-    @Option(names = "--version", paramLabel = "N", description = "Only if its version is this one.")
+    @Option(names = "--version", paramLabel = "N", description = "Only if the znode has this version.")
     private @Nullable Long version;
 
-    @Option(names = "--mzxid", paramLabel = "ZXID", description = "Only if its mzxid is this one.")
+    @Option(names = "--mzxid", paramLabel = "ZXID", description = "Only if the znode has this mzxid.")
     private @Nullable Long mzxid;
 
     @Override

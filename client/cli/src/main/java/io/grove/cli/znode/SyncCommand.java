@@ -5,10 +5,7 @@ import io.grove.client.GroveReader;
 import picocli.CommandLine.Command;
 
 /** {@code grove sync}: waits until a member has caught up. */
-@Command(
-        name = "sync",
-        description =
-                "Waits until the member has applied everything that was acknowledged before, and prints the zxid.")
+@Command(name = "sync", description = "Waits until the member has applied all acknowledged writes. Prints the zxid.")
 public final class SyncCommand extends ReaderCommand {
     @Override
     protected int run(GroveReader reader) throws Exception {

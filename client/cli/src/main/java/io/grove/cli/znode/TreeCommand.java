@@ -20,20 +20,19 @@ import picocli.CommandLine.Option;
 @Command(
         name = "tree",
         description = {
-            "Draws a znode and its descendants, as they are at one zxid.",
-            "With --output yaml or json it prints a description for 'grove apply', with all data and the access control"
-                    + " lists that are not open. What a description cannot hold, such as ephemerals and quotas, is"
-                    + " named on the standard error.",
-            "If you may not read everything, it says so and ends with 1; it then prints no description."
+            "Prints a subtree as a tree. It is read at one zxid.",
+            "With --output yaml or json, it prints a description for 'grove apply', with all data and all ACLs"
+                    + " that are not open. Omissions, such as ephemerals and quotas, are listed on standard error.",
+            "If you may not read everything, it exits with code 1 and prints no description."
         })
 public final class TreeCommand extends ReaderCommand {
     @Mixin
     private final ReadArguments read = new ReadArguments();
 
-    @Option(names = "--depth", paramLabel = "N", description = "Only this number of levels below. Default: all")
+    @Option(names = "--depth", paramLabel = "N", description = "Maximum depth below the znode. Default: unlimited")
     private int depth = Integer.MAX_VALUE;
 
-    @Option(names = "--data", description = "With their data.")
+    @Option(names = "--data", description = "Also prints their data.")
     private boolean withData;
 
     @Override

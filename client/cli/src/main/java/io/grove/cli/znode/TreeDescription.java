@@ -37,7 +37,7 @@ public final class TreeDescription {
         if (!lists.containsKey(subtree.top())) {
             throw new GroveException(
                     GroveException.Reason.NO_NODE,
-                    subtree.top() + " was deleted meanwhile",
+                    subtree.top() + " was deleted in the meantime",
                     GroveException.Facts.ofPath(subtree.top()));
         }
         JsonLine description = new JsonLine();

@@ -53,7 +53,7 @@ final class TreeRemoval {
             }
             throw new GroveException(
                     e.reason(),
-                    e.getMessage() + "; " + deleted + " znodes were deleted before",
+                    e.getMessage() + "; " + deleted + " znodes had already been deleted",
                     Facts.of(e.metadata()));
         }
     }

@@ -33,7 +33,7 @@ public record TreeText(Output output, boolean withData) {
         });
         Branch top = all.get("");
         if (top == null) {
-            throw new IllegalStateException("a scan has not returned its top");
+            throw new IllegalStateException("a scan did not return its root");
         }
         return top;
     }

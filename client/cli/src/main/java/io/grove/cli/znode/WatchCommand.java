@@ -30,12 +30,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "watch",
         description = {
-            "Prints the events of a znode as they happen, until Ctrl-C. The znode need not exist.",
-            "When its session expires, it resumes after the last event in a new one.",
-            "With --exec it runs a program at each event instead, never two at a time and without a shell. The program"
-                    + " finds GROVE_EVENT_TYPE, GROVE_EVENT_PATH and GROVE_EVENT_ZXID in its environment, and the data"
-                    + " of the znode on its standard input. GROVE_EVENT_DATA says which data that is: event, current"
-                    + " (read later, because the event has none) or none (there is no znode)."
+            "Prints a znode's events as they happen, until Ctrl-C. The znode need not exist.",
+            "If the session expires, the watch resumes after the last event in a new session.",
+            "With --exec, it runs a program for each event instead, one at a time and without a shell. The program"
+                    + " gets the variables GROVE_EVENT_TYPE, GROVE_EVENT_PATH and GROVE_EVENT_ZXID, and the znode's"
+                    + " data on standard input. GROVE_EVENT_DATA tells which data that is: event, current (read"
+                    + " later, because the event has none) or none (there is no znode)."
         })
 public final class WatchCommand extends ClientCommand {
     private static final long OUTPUT_CHECK_MS = 500;
@@ -43,7 +43,7 @@ public final class WatchCommand extends ClientCommand {
     @Parameters(index = "0", paramLabel = "PATH", description = "The znode.")
     private String path = "";
 
-    @Option(names = "--recursive", description = "Also the events of all its descendants.")
+    @Option(names = "--recursive", description = "Also watches all descendants.")
     private boolean isRecursive;
 
     @Option(
@@ -53,19 +53,19 @@ public final class WatchCommand extends ClientCommand {
             description = "Only created, deleted, data_changed, children_changed. Default: all")
     private Set<WatchEvent.Type> types = Set.of();
 
-    @Option(names = "--depth", paramLabel = "N", description = "With --recursive: only this number of levels below.")
+    @Option(names = "--depth", paramLabel = "N", description = "With --recursive: the maximum depth.")
     private @Nullable Integer depth;
 
-    @Option(names = "--data", description = "With the data after each event.")
+    @Option(names = "--data", description = "Also prints the data after each event.")
     private boolean withData;
 
     @Option(
             names = "--from-zxid",
             paramLabel = "ZXID",
-            description = "First the events after this zxid; RESYNC if they are no longer kept.")
+            description = "Starts with the events after this zxid, or with RESYNC if they are no longer kept.")
     private @Nullable Long fromZxid;
 
-    @Option(names = "--count", paramLabel = "N", description = "Ends after this number of events.")
+    @Option(names = "--count", paramLabel = "N", description = "Exits after N events.")
     private long count = Long.MAX_VALUE;
 
     @Parameters(
@@ -80,7 +80,7 @@ public final class WatchCommand extends ClientCommand {
     @Override
     int run(GroveClient client) throws Exception {
         if (count < 1) {
-            throw wrongUsage("--count " + count + " is below 1");
+            throw wrongUsage("--count " + count + " is less than 1");
         }
         program.misuse(arguments, withData || fromZxid != null || count != Long.MAX_VALUE)
                 .ifPresent(why -> {

@@ -39,7 +39,7 @@ final class WatchedProgram {
     @Option(
             names = "--settle",
             paramLabel = "TIME",
-            description = "With --exec: runs the program once, when no event has come for this time.",
+            description = "With --exec: runs the program once after no event has arrived for this time.",
             converter = ConnectionOptions.Time.class)
     private Duration settle = Duration.ZERO;
 
@@ -54,7 +54,7 @@ final class WatchedProgram {
     @Option(
             names = "--retries",
             paramLabel = "N",
-            description = "With --exec: repeats a failed run, at most this number of times. Default: 0")
+            description = "With --exec: retries a failed run up to N times. Default: 0")
     private int retries;
 
     @Option(
@@ -70,8 +70,7 @@ final class WatchedProgram {
     @Option(
             names = "--resume",
             paramLabel = "FILE",
-            description =
-                    "With --exec: remembers the last handled event in this file; the next start continues after it.")
+            description = "With --exec: stores the last handled event in this file; the next start continues after it.")
     private @Nullable Path resume;
 
     boolean isGiven() {
@@ -87,11 +86,11 @@ final class WatchedProgram {
             return Optional.of("--retry-pause needs --retries");
         }
         if (settleMax != null && (settle.isZero() || settleMax.compareTo(settle) < 0)) {
-            return Optional.of("--settle-max needs a --settle that is not longer");
+            return Optional.of("--settle-max requires --settle, and must not be shorter");
         }
         if (isGiven()) {
             return hasOptionsOfPrinting
-                    ? Optional.of("--data, --from-zxid and --count exclude --exec")
+                    ? Optional.of("--data, --from-zxid and --count cannot be combined with --exec")
                     : Optional.empty();
         }
         return arguments.isEmpty() && !isInitial && resume == null && settle.isZero() && retries == 0
@@ -168,9 +167,9 @@ final class WatchedProgram {
             return now;
         } catch (IOException e) {
             String why = e instanceof NoSuchFileException
-                    ? "its folder does not exist"
+                    ? "its directory does not exist"
                     : e.getMessage() + (e instanceof AccessDeniedException ? ": permission denied" : "");
-            throw command.wrongUsage("can't read or write " + resume + ": " + why);
+            throw command.wrongUsage("cannot read or write " + resume + ": " + why);
         }
     }
 

@@ -11,8 +11,8 @@ public class WritingOptions {
     @Option(
             names = "--skip-max",
             paramLabel = "N",
-            description = "Where a parent has to skip the used sequence numbers to continue them, it skips up to this"
-                    + " number in all. Default: 1000000")
+            description = "The most sequence numbers that parents may skip in total to continue their sequences."
+                    + " Default: 1000000")
     private long skipsMax = 1_000_000;
 
     /** For files. Only names hint at their sequence numbers, and may end with other numbers, so none is refused. */
@@ -28,8 +28,8 @@ public class WritingOptions {
     public static final class WithZnodes extends WritingOptions {
         @Option(
                 names = "--restart-numbers",
-                description = "Lets sequence numbers of znodes beyond --skip-max restart, instead of a refusal. A"
-                        + " queue can then lose its order, or jam.")
+                description = "Restarts sequence numbers that exceed --skip-max instead of failing. A queue can then"
+                        + " lose its order or get stuck.")
         private boolean mayRestart;
 
         public Writing ofZnodes(GroveClient client, boolean isInParts, ConnectedCommand command) {

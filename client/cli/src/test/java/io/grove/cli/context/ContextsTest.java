@@ -83,7 +83,7 @@ class ContextsTest {
         }
         environment.put("GROVE_SERVERS", "x:1");
         environment.put("GROVE_CONTEXT", "prod");
-        assertThatThrownBy(() -> chosen(null, false)).hasMessageContaining("exclude each other");
+        assertThatThrownBy(() -> chosen(null, false)).hasMessageContaining("are mutually exclusive");
         assertThat(chosen(null, true)).isEmpty();
     }
 

@@ -61,12 +61,14 @@ class FolderBackupTest {
         assertThat(folder.resolve("copy")).doesNotExist();
 
         assertThat(backup(20, Optional.of("a file is missing"), "--incomplete")).isZero();
-        assertThat(out.toString()).contains("All of it is certain", "The data after it is missing: a file is missing.");
+        assertThat(out.toString())
+                .contains(
+                        "All writes in the backup were committed", "The data after it is missing: a file is missing.");
     }
 
     @Test
     void needsNoEnsemble() {
         assertThat(backup(20, Optional.empty(), "--servers=127.0.0.1:1")).isEqualTo(GroveCli.USAGE);
-        assertThat(err.toString()).contains("--servers does not go with it");
+        assertThat(err.toString()).contains("--servers cannot be combined with it");
     }
 }

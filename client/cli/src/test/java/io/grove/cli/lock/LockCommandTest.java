@@ -221,7 +221,7 @@ class LockCommandTest {
         assertThat(run("lock", "/lock", "--", folder.toString())).isEqualTo(126);
         assertThat(errors.toString())
                 .contains("there is no program no-such-program")
-                .contains(folder + " can't be executed");
+                .contains(folder + " cannot be executed");
         assertThat(run("lock", "/lock")).isEqualTo(2);
         assertThat(run("lock", "/lock", "--shared", "--slots", "2", "--", "true"))
                 .isEqualTo(2);

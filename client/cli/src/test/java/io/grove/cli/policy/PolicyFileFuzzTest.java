@@ -22,7 +22,7 @@ class PolicyFileFuzzTest {
             "access: {users: [a]}\n/a: 1", "nothing else",
             "access: {users: {a: b}}", "a list is expected",
             "access:\n  roles:\n    a:\n    a:", "line 4: this name occurs twice",
-            "access: {roles: {a: {grants: {/a: }}}}", "a text is expected",
+            "access: {roles: {a: {grants: {/a: }}}}", "a string is expected",
             "access: {roles: {a: {members: ['digest:ann:password']}}}", "not the password",
             "access: {roles: {a: {duty: observe}}}", "a role has the fields");
 

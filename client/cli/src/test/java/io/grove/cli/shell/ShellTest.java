@@ -79,7 +79,7 @@ class ShellTest {
     @Test
     void whatHoldsForTheWholeShellIsRefusedOnACommand() throws Exception {
         assertThat(shell(OutputFormat.TEXT, "get / --timeout 1s")).isEqualTo(2);
-        assertThat(out.toString()).startsWith("grove: --timeout is given to 'grove shell'");
+        assertThat(out.toString()).startsWith("grove: --timeout must be given to 'grove shell'");
         assertThat(shell(OutputFormat.TEXT, "get / --json")).isZero();
         assertThat(shell(OutputFormat.TEXT, "dance")).isEqualTo(2);
         assertThat(out.toString()).startsWith("grove: there is no command 'dance' (see 'help')");

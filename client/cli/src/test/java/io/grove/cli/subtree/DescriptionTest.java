@@ -52,7 +52,7 @@ class DescriptionTest {
             "/a: !!python/none ''", "the tag !!python/none",
             "/a: !!binary a?b=", "not Base64",
             "\uFEFF/a: # 🚀\r  b: '1'\r  \tc: 2", "line 3: invalid YAML: found character '\\t(TAB)'",
-            "/a: {<<: x}", "takes a mapping",
+            "/a: {<<: x}", "requires a mapping",
             "/a: {<<: {}, <<: {}}", "<< occurs twice",
             "/a: 1\n---\n/a: 2", "line 3: /a is described twice, also on line 1",
             "/a: &x 1\n---\n/b: *x", "line 3: the alias *x",
@@ -60,7 +60,7 @@ class DescriptionTest {
             "/a: 1\n/b: \u001b", "line 2: YAML allows the character U+001B",
             "/a: \"\\UFFFFFFFF\"", "line 1",
             "/a: {.: {acl: open}}", "line 1: 'open' is not an ACL entry",
-            "/a: {.: {acls: x}}", "'.' has the data",
+            "/a: {.: {acls: x}}", "'.' must contain the data",
             "---\n# nothing\n...", "it is empty");
 
     private static String read(String text) {

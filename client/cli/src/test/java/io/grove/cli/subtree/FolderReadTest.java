@@ -100,7 +100,7 @@ class FolderReadTest {
         FolderRead read = FolderRead.of(folder.resolve("top"), "/t", USUAL);
 
         assertThat(znodes(read)).containsExactly("/t", "/t/f=2", "/t/file=2", "/t/folder", "/t/folder/x=1");
-        assertThat(read.losses()).singleElement().asString().contains("circle", "folder/back", "self", "up");
+        assertThat(read.losses()).singleElement().asString().contains("circular", "folder/back", "self", "up");
     }
 
     @Test

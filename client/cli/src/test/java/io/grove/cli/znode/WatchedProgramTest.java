@@ -160,7 +160,7 @@ class WatchedProgramTest {
         assertThat(runs())
                 .containsExactly(
                         "RESYNC current now", "DATA_CHANGED current now", "DELETED none", "DATA_CHANGED event kept");
-        assertThat(remarks).singleElement().asString().startsWith("no run for DATA_CHANGED of /gone");
+        assertThat(remarks).singleElement().asString().startsWith("the program was not run for DATA_CHANGED of /gone");
     }
 
     @Test
@@ -172,7 +172,7 @@ class WatchedProgramTest {
 
         awaitPosition(new Position(7, 1));
         assertThat(runs()).containsExactly("six", "seven");
-        assertThat(remarks).containsExactly("sh ended with exit code 137 at DATA_CHANGED of /a; the run is repeated");
+        assertThat(remarks).containsExactly("sh exited with code 137 at DATA_CHANGED of /a; the run is repeated");
     }
 
     @Test
@@ -207,8 +207,8 @@ class WatchedProgramTest {
         assertThat(runs()).containsExactly("seven");
         assertThat(remarks)
                 .endsWith(
-                        "sh ended with exit code 141 at DATA_CHANGED of /a",
-                        resume.path() + " stays before this event, so the next start repeats it");
+                        "sh exited with code 141 at DATA_CHANGED of /a",
+                        resume.path() + " is not advanced past this event, so the next start repeats it");
         assertPositionStays(Optional.of(new Position(5, 1)));
 
         runner.changed(new WatchEvent(WatchEvent.Type.RESYNC, "/a", 9));
@@ -223,7 +223,7 @@ class WatchedProgramTest {
         runner.changed(event(6, "echo six >> \"$1\"; exit 3"));
 
         assertThat(runs()).containsExactly("five", "five", "six", "six", "six");
-        assertThat(remarks).contains("sh ended with exit code 3 at DATA_CHANGED of /a; retry 2 of 2 in 2 ms");
+        assertThat(remarks).contains("sh exited with code 3 at DATA_CHANGED of /a; retry 2 of 2 in 2 ms");
         assertPositionStays(Optional.of(new Position(5, 1)));
     }
 

@@ -139,7 +139,7 @@ class ContinuousBackupTest {
         assertThat(saved.run("history", "diff", "/2").out()).contains("- /2");
         assertThat(saved.run("history", "restore", "/2", "--at=" + Instant.now(), "--yes")
                         .err())
-                .contains("can't tell what happened");
+                .contains("does not cover");
         saved.ok("history", "restore", "/2", "--yes");
         saved.ok("history", "diff", "/2");
     }
@@ -188,7 +188,7 @@ class ContinuousBackupTest {
             following.awaitZxid(write(2));
             Path backup = backup(OFFLINE, "--from=" + files, "--above=" + above);
             ensemble.stopMember("m1");
-            following.awaitLine("lags, and tries again");
+            following.awaitLine("is lagging, and will retry");
             assertThat(following.metric("lag_seconds")).isGreaterThan(1);
             Files.move(ensemble.folder("m1"), folder.resolve("old"));
             ensemble.startMember("m1", "--restore.file=" + backup);
@@ -248,7 +248,7 @@ class ContinuousBackupTest {
         Files.write(named(timelines.get(1), ".commands").get(0), new byte[0]);
         Outcome damaged = OFFLINE.run("snapshot", "verify", files.toString(), "--json");
         assertThat(damaged.exitCode()).isOne();
-        assertThat(damaged.out()).contains("\"ok\":true", "\"ok\":false", "can't be used");
+        assertThat(damaged.out()).contains("\"ok\":true", "\"ok\":false", "cannot be used");
     }
 
     @Test
@@ -295,7 +295,7 @@ class ContinuousBackupTest {
                 Files.readAllBytes(parts.get(0)),
                 Files.readAllBytes(parts.get(parts.size() - 1)))) {
             Files.write(part, content);
-            assertThat(refusal(files)).contains(part + " can't be used", "The last moment before it");
+            assertThat(refusal(files)).contains(part + " cannot be used", "The last moment before it");
         }
         Files.move(part, part.resolveSibling("renamed.commands"));
         String missing = refusal(files);
@@ -310,7 +310,7 @@ class ContinuousBackupTest {
 
         Path full = named(files, ".grove").get(0);
         Path renamed = Files.move(full, full.resolveSibling("9" + full.getFileName()));
-        assertThat(refusal(files)).contains(renamed + " can't be used: it was renamed", "no moment can be restored");
+        assertThat(refusal(files)).contains(renamed + " cannot be used: it was renamed", "nothing can be restored");
         assertThat(refusal(folder.resolve("members"))).contains("has no files of");
         assertThat(refusal(folder.resolve("nothing"))).contains("does not exist");
     }
@@ -346,7 +346,7 @@ class ContinuousBackupTest {
             Path obstacle = named(files, ".grove").get(0).resolveSibling("commands.part");
             Files.move(Files.createDirectories(folder.resolve("obstacle/inner")).getParent(), obstacle);
             long zxid = write(2);
-            following.awaitLine("lags, and tries again");
+            following.awaitLine("is lagging, and will retry");
             Files.move(obstacle, folder.resolve("obstacle"));
 
             following.awaitZxid(zxid);
@@ -364,14 +364,14 @@ class ContinuousBackupTest {
             Path obstacle = full.resolveSibling("full.part");
             Files.createDirectories(obstacle.resolve("inner"));
             Files.delete(full);
-            following.awaitLine("has failed");
+            following.awaitLine("failed, and will be retried");
             Following.eventually().until(() -> following.metric("lag_seconds") > 1);
             long zxid = write(1);
             Files.move(obstacle, folder.resolve("obstacle"));
 
             following.awaitZxid(zxid);
             assertThat(following.lines())
-                    .filteredOn(line -> line.contains("has failed"))
+                    .filteredOn(line -> line.contains("failed, and will be retried"))
                     .singleElement()
                     .asString()
                     .doesNotContain("null");
@@ -439,15 +439,15 @@ class ContinuousBackupTest {
     void wrongUsageIsNamed() {
         Map<String, String> cases = Map.of(
                 "", "missing 'FILE'",
-                "x --follow=y", "takes no FILE",
-                "--follow=y --at=1", "--at does not go with --follow",
-                "--follow=y --keep=0", "--keep is at least 1",
+                "x --follow=y", "accepts no FILE",
+                "--follow=y --at=1", "--at cannot be combined with --follow",
+                "--follow=y --keep=0", "--keep must be at least 1",
                 "--follow=y --metrics=9290", "HOST:PORT",
-                "x --keep=2", "--keep goes with --follow",
-                "x --from=y --data=z", "--from does not go with --data",
+                "x --keep=2", "--keep requires --follow",
+                "x --from=y --data=z", "--from cannot be combined with --data",
                 "x --from=y --stale", "--from needs no ensemble",
                 "x --data=y --above=1", "with --data first",
-                "x --from=y --above=-1", "--above is a zxid");
+                "x --from=y --above=-1", "--above must be a zxid");
         cases.forEach((arguments, message) -> {
             Outcome outcome = OFFLINE.run(("backup " + arguments).split(" ", arguments.isEmpty() ? 0 : -1));
             assertThat(outcome.err()).contains(message);

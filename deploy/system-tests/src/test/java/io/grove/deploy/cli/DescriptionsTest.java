@@ -126,7 +126,7 @@ class DescriptionsTest {
         Outcome outcome = owner.run("tree", "/lacks", "-o", "json");
 
         assertThat(outcome.out()).contains(first.substring("/lacks/queue/".length()));
-        assertThat(outcome.err()).contains("time to live", "containers", "quotas: /lacks/box", "sequence numbers");
+        assertThat(outcome.err()).contains("TTL", "containers", "quotas: /lacks/box", "sequence counters");
         assertThat(owner.run("tree", "/lacks", "--depth=1", "--json").err()).contains("--depth", "/lacks/queue");
     }
 

@@ -138,7 +138,7 @@ class HistoryCommandsTest {
                 .allMatch(line -> line.startsWith("+ /app"));
 
         Outcome described = grove.run("history", "show", "/app", "--before=" + wrong, "-o", "yaml");
-        assertThat(described.err()).contains("lacks ephemerals");
+        assertThat(described.err()).contains("omits ephemerals");
         grove.ok(
                 "apply",
                 "-f",
@@ -166,7 +166,7 @@ class HistoryCommandsTest {
             Outcome refused = there.run("history", "purge", "--yes");
 
             assertThat(refused.exitCode()).isOne();
-            assertThat(refused.err()).contains("m1 is of an earlier version", "nothing was purged");
+            assertThat(refused.err()).contains("m1 runs an earlier version", "nothing was purged");
         }
     }
 
@@ -177,7 +177,7 @@ class HistoryCommandsTest {
         assertRefused(1, "there is no zxid 999999: the history ends at", "list", "/x", "--until=999999");
         assertRefused(2, "neither a zxid nor a time", "show", "/", "--at=0900");
         String afterTheLastWrite = "--at=" + Instant.now().plusMillis(900);
-        assertRefused(1, "can't tell what happened until", "show", "/", afterTheLastWrite, "--stale");
+        assertRefused(1, "does not cover", "show", "/", afterTheLastWrite, "--stale");
         assertRefused(2, "in the future", "show", "/", "--at=tomorrow");
         assertRefused(2, "is not a time", "show", "/", "--at=soon");
         assertRefused(2, "--at", "show", "/");

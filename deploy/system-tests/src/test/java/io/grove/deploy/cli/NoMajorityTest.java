@@ -100,7 +100,7 @@ class NoMajorityTest {
     void auditShowsWhatIsThereAndNamesTheMembersThatDoNotAnswer() {
         assertThat(grove("audit /a")).isEqualTo(5);
         assertThat(err.toString())
-                .contains("There are no such records.", "grove: the records of 127.0.0.1:", "it does not answer")
+                .contains("No records match.", "grove: the records of 127.0.0.1:", "it does not answer")
                 .doesNotContain("the records of m1");
 
         err.getBuffer().setLength(0);

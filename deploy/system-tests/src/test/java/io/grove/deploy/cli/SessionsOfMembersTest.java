@@ -21,10 +21,11 @@ class SessionsOfMembersTest {
     @Test
     void aClientOfAnotherMemberHasItsAddressAndUser(@TempDir Path folder) throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.start(folder, 3);
-                GroveClient client = Grove.connect(ClientConfig.of(ensemble.channel("m2").authority())
-                        .withLearnMembers(false)
-                        .withClientName("billing")
-                        .withCredentials(List.of(Credential.parse("digest:ann:secret"))))) {
+                GroveClient client =
+                        Grove.connect(ClientConfig.of(ensemble.channel("m2").authority())
+                                .withLearnMembers(false)
+                                .withClientName("billing")
+                                .withCredentials(List.of(Credential.parse("digest:ann:secret"))))) {
             client.blocking().exists("/");
 
             assertThat(Commands.at(ensemble.channel("m1").authority()).ok("sessions", "list"))

@@ -165,7 +165,7 @@ class TenantCommandsTest {
 
         assertThat(added.exitCode()).as("%s", added).isZero();
         assertThat(added.err())
-                .contains("with znodes 2", "beyond its limit on znodes, with 2 of 1", "existing roles: mq.readers")
+                .contains("znodes: 2", "exceeds its limit on znodes, with 2 of 1", "existing roles: mq.readers")
                 .doesNotContain("mq.wide");
         stranger.ok("get", "/kafka/a");
         root.ok("tenant", "remove", "mq");
@@ -193,7 +193,7 @@ class TenantCommandsTest {
 
         refused(root.run(words("tenant add outer")), 1, "NODE_EXISTS");
         refused(root.run(words("tenant add inner --root /outer/in --owner user:new")), 1, "within the tenant outer");
-        refused(root.run(words("tenant add ops --owner user:new")), 1, "gives rights outside");
+        refused(root.run(words("tenant add ops --owner user:new")), 1, "grants permissions outside");
         refused(root.run(words("tenant add a.b")), 2, "1 to 40");
         refused(root.run(words("tenant add a --bytes 0")), 2, "'none'");
         refused(root.run(words("tenant add a --burst 5")), 2, "needs a limit on requests");

@@ -356,7 +356,7 @@ class TenantMoveTest {
                 .contains("no tenant other");
         Path cut = Files.write(folder.resolve("cut"), new byte[20]);
         assertThat(destination.grove(1, "tenant", "restore", "filed", cut.toString()))
-                .contains("can't be read");
+                .contains("cannot be read");
         // Not into the other ensemble, whose zxids the other tests need to be low.
 
         source.grove(0, "tenant", "discard", "filed", "--force");

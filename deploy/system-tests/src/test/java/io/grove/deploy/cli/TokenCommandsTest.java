@@ -69,7 +69,7 @@ class TokenCommandsTest {
         assertRefused("--token-file=" + file, "expired", expired);
         assertRefused("--token-file=" + folder.resolve("none"), "there is no such file", expired);
         assertRefused("--token-file=/dev/zero", "more than 64 KiB", expired);
-        assertRefused("--token-command=echo hidden; exit 3", "exit code 3", "hidden");
+        assertRefused("--token-command=echo hidden; exit 3", "exited with code 3", "hidden");
         assertRefused("--token-command=echo hidden words", "ASCII without spaces", "hidden");
         assertRefused("--token-command=echo hidden", "AUTH_FAILED", "hidden");
         assertRefused("--token-command=yes hidden", "more than 64 KiB", "hidden");

@@ -157,11 +157,11 @@ class UndoTest {
         assertThat(plan.err())
                 .contains(
                         "nothing was changed",
-                        "ephemerals never return",
+                        "ephemerals are never restored",
                         "/team/app/locks/holder",
                         "empty containers",
                         "quotas are not restored",
-                        "times to live restart");
+                        "TTLs restart");
         assertThat(grove.exists("/team")).isFalse();
 
         restore(ann, "/team/app", then);
@@ -350,7 +350,7 @@ class UndoTest {
         for (String command : List.of("restore", "show", "diff")) {
             assertThat(ann.run("history", command, "/saved", "--from=" + plain, "--at=" + Instant.now())
                             .err())
-                    .contains("can't tell what happened");
+                    .contains("does not cover");
         }
         Files.write(plain, Arrays.copyOf(bytes, bytes.length - 9));
         assertThat(ann.run("history", "restore", "/saved", "--from=" + plain).err())
@@ -386,7 +386,7 @@ class UndoTest {
             restore(admin, "/billing", deletion);
             owner.ok("rm", "/billing/db");
             assertThat(ExposureTest.rejected(owner, "/billing/db", "--from=" + backup))
-                    .contains("needs the duty observe");
+                    .contains("needs the observe duty");
             restore(owner, "/billing/db", "--from=" + backup, "--allow-exposure");
 
             assertThat(owner.ok("get", "/billing/db")).contains("1");

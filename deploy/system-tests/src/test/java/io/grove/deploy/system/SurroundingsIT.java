@@ -139,7 +139,7 @@ class SurroundingsIT {
         }
 
         assertThat(lines("runs")).containsExactly("one", "one", "two");
-        assertThat(lines("err").get(0)).startsWith("{").contains("exit code 1", "retry 1 of 1");
+        assertThat(lines("err").get(0)).startsWith("{").contains("exited with code 1", "retry 1 of 1");
     }
 
     @Test

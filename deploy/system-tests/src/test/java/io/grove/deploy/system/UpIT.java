@@ -108,7 +108,7 @@ class UpIT {
         up.members().get(1).destroyForcibly();
 
         Path err = folder.resolve("first.err");
-        Distribution.patience().await("the death is reported", () -> read(err).contains("m2 has ended"));
+        Distribution.patience().await("the death is reported", () -> read(err).contains("m2 has exited"));
         assertThat(up.process().isAlive()).isTrue();
         try (GroveClient client = Grove.connect(ClientConfig.of(up.servers()))) {
             client.blocking().create("/still", null, CreateOptions.persistent());

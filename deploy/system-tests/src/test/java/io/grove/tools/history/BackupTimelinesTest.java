@@ -188,7 +188,7 @@ class BackupTimelinesTest {
         Files.write(directory.resolve(BackupChain.name(log.mark(32))), log.full(32));
 
         assertThatThrownBy(() -> zxidAt(new PastPoint(15, Long.MAX_VALUE)))
-                .hasMessageContainingAll("may name two states", "up to log entry 20");
+                .hasMessageContainingAll("may refer to two states", "up to log entry 20");
         assertThat(zxidAt(new PastPoint(Long.MAX_VALUE, first.mark(15).timeMs())))
                 .isEqualTo(15);
         assertThat(zxidAt(new PastPoint(32, Long.MAX_VALUE))).isEqualTo(32);

@@ -86,6 +86,6 @@ class ChangeListTest implements Past.Timeline {
         replay(WRITES, LARGE);
         list.requireZxids();
 
-        assertThat(gaps).singleElement().asString().contains("without a proof");
+        assertThat(gaps).singleElement().asString().contains("without a digest");
     }
 }

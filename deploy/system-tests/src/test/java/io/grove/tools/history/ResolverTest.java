@@ -92,7 +92,7 @@ class ResolverTest implements Past.Timeline {
     void aLogThatIsBehindOrHasEndedDoesNotAnswerForLaterTimes() {
         assertOutcome(new LogTime(nowMs - HOUR_MS, nowMs, Map.of()), nowMs - 2 * HOUR_MS, "3600 s behind");
         assertOutcome(LogTime.endingAt(nowMs - HOUR_MS), nowMs - 2 * HOUR_MS, "accepted");
-        assertOutcome(LogTime.endingAt(nowMs - HOUR_MS), nowMs - 1, "can't tell what happened");
+        assertOutcome(LogTime.endingAt(nowMs - HOUR_MS), nowMs - 1, "does not cover");
     }
 
     @Test

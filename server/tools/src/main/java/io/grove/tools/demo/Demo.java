@@ -80,7 +80,7 @@ final class Demo implements AutoCloseable {
     }
 
     private void startMembers() throws EnsembleException, TimeoutException, InterruptedException {
-        narrator.step("Start three members, each a process of its own");
+        narrator.step("Start three members as separate processes");
         ensemble.startAll();
         ensemble.awaitStart(narrator::say);
         String leader = ensemble.awaitLeader(step());
@@ -112,9 +112,9 @@ final class Demo implements AutoCloseable {
         String obstacle = contenders.start(WORKERS, LOCK, WORKER_TIMEOUT_MS);
         summary.text("python", obstacle == null ? "ran" : "left out: " + obstacle);
         if (obstacle != null) {
-            narrator.say("The worker in Python is LEFT OUT: " + obstacle);
+            narrator.say("The Python worker is LEFT OUT: " + obstacle);
             if (requirePython) {
-                throw new DemoFailure("the worker in Python can't run: " + obstacle);
+                throw new DemoFailure("the Python worker cannot run: " + obstacle);
             }
         }
         contenders.awaitRegistered(step());
@@ -231,7 +231,7 @@ final class Demo implements AutoCloseable {
             throw new DemoFailure("the watcher saw " + changes.writes() + " of " + report.acknowledged() + " writes; "
                     + changes.problem());
         }
-        narrator.say("the watcher received all " + changes.writes() + ", across the death of the leader");
+        narrator.say("the watcher received all " + changes.writes() + ", despite the leader's failure");
     }
 
     private void compareDigests() throws EnsembleException, TimeoutException, InterruptedException {

@@ -27,11 +27,12 @@ import picocli.CommandLine.Option;
 @Command(
         name = "demo",
         description = {
-            "Starts three members and several clients as separate processes, kills the leader while writes run"
-                    + " and the holder of a lock, and checks that every promise holds.",
-            "Takes less than a minute on an idle machine. The story goes to standard error when --output is not text."
+            "Demonstrates failover on this machine. Starts three members and several clients as separate"
+                    + " processes, kills the leader during writes, kills a lock holder, and checks Grove's"
+                    + " guarantees.",
+            "Takes less than a minute on an idle machine. If --output is not text, progress goes to standard error."
         },
-        footer = {"", "Exit codes: 0 every claim held, 1 one did not (logs are kept), 2 usage."})
+        footer = {"", "Exit codes: 0 all checks passed; 1 a check failed (logs are kept); 2 usage error."})
 public final class DemoCommand implements Callable<Integer> {
     private static final int CLAIM_BROKEN = 1;
     private static final Duration LIMIT = Duration.ofMinutes(15);
@@ -39,13 +40,13 @@ public final class DemoCommand implements Callable<Integer> {
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
-    @Option(names = "--require-python", description = "Fails when the worker in Python can't run.")
+    @Option(names = "--require-python", description = "Fails if the Python worker cannot run.")
     private boolean requirePython;
 
     @Option(
             names = "--data",
-            paramLabel = "FOLDER",
-            description = "An empty folder for data and logs, which are kept. Default: a temporary one")
+            paramLabel = "DIR",
+            description = "An empty directory for data and logs, which are kept. Default: a temporary directory")
     private @Nullable Path data;
 
     @Override
@@ -55,7 +56,7 @@ public final class DemoCommand implements Callable<Integer> {
                 : Files.createDirectories(data).toAbsolutePath();
         try (Stream<Path> content = Files.list(folder)) {
             if (content.findAny().isPresent()) {
-                System.err.println("grove: the folder " + folder + " is not empty");
+                System.err.println("grove: the directory " + folder + " is not empty");
                 return 2;
             }
         }
@@ -126,6 +127,6 @@ public final class DemoCommand implements Callable<Integer> {
         story.printf("  a killed worker's lock passed on after %s ms%n", summary.value("lock_passed_on_ms"));
         story.printf(
                 "  equal digests %s on all three members at zxid %s%n", summary.value("digest"), summary.value("zxid"));
-        story.println("  worker in Python: " + summary.value("python"));
+        story.println("  Python worker: " + summary.value("python"));
     }
 }

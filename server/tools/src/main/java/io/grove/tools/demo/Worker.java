@@ -57,7 +57,7 @@ final class Worker {
     /** Fails when the process has ended without being killed. */
     void requireAlive() throws DemoFailure {
         if (!ended && !process.isAlive()) {
-            throw new DemoFailure("worker " + name + " has ended: " + process.lastWords());
+            throw new DemoFailure("worker " + name + " has exited: " + process.lastWords());
         }
     }
 

@@ -69,7 +69,7 @@ record BackupChain(Path folder, List<Full> fulls, List<Commands> commands, List<
                 var header = SnapshotOrigin.header(in);
                 Mark mark = new Mark(index, header.zxid(), header.timeMs(), header.digest());
                 if (!path.endsWith(name(mark))) {
-                    throw new FormatException("it was renamed or swapped: its content does not fit its name");
+                    throw new FormatException("it was renamed or swapped: its content does not match its name");
                 }
                 return mark;
             }

@@ -73,7 +73,8 @@ public final class BackupChainHistory implements History {
         Mark end = possibleFork.orElse(null);
         if (end != null && moment.zxid() <= end.zxid()) {
             throw new HistoryException(
-                    moment + " may name two states: all members were restarted in the gap after " + end + ", which may"
+                    moment + " may refer to two states: all members were restarted in the gap after " + end
+                            + ", which may"
                             + " hide a rollback. Give a time instead, which 'grove history list' shows, or copy the"
                             + " files up to log entry " + end.index() + " into another directory",
                     null);
@@ -185,7 +186,7 @@ public final class BackupChainHistory implements History {
             faults.add(BackupIndex.fault(full.path(), Objects.requireNonNull(known.faults.get(full.path()))));
         }
         String reach = oldest == null
-                ? known.files.folder() + " has no usable full backup, so no moment can be restored"
+                ? known.files.folder() + " has no usable full backup, so nothing can be restored"
                 : "the files do not reach back to " + from + ": they begin at " + oldest;
         if (faults.isEmpty()) {
             throw new HistoryException(reach, oldest);

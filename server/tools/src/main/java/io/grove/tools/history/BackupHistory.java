@@ -63,7 +63,7 @@ final class BackupHistory implements History {
         } catch (FormatException e) {
             throw new FormatException(file + ": " + e.getMessage(), e);
         } catch (IOException e) {
-            throw new IOException(file + " can't be read: " + FileFault.text(e), e);
+            throw new IOException(file + " cannot be read: " + FileFault.text(e), e);
         }
     }
 

@@ -188,7 +188,7 @@ final class BackupIndex {
     }
 
     static String fault(Path file, IOException why) {
-        return file + " can't be used: " + FileFault.text(why);
+        return file + " cannot be used: " + FileFault.text(why);
     }
 
     /** Passes on what the replay does not have yet. */

@@ -47,7 +47,7 @@ public final class BackupSurvey {
             survey.fork.ifPresent(fork -> problems.add(String.valueOf(fork.getMessage())));
             index.faults.forEach((file, why) -> problems.add(BackupIndex.fault(file, why)));
             if (survey.covered.isEmpty()) {
-                problems.add("no moment can be restored");
+                problems.add("nothing can be restored");
             }
             reports.add(new Report(files.folder(), survey.covered, problems));
         }

@@ -106,7 +106,7 @@ final class ChainWriter implements Replay.Listener, AutoCloseable {
             lines.accept("the files in " + folder + " end at " + written + "; the backup continues there");
             return replay;
         } catch (HistoryException | FormatException e) {
-            lines.accept("the files can't be continued, so a full backup follows: " + e.getMessage());
+            lines.accept("the files cannot be continued, so a full backup follows: " + e.getMessage());
             return restart(isSameTimeline);
         } finally {
             isLoading = false;
@@ -176,7 +176,7 @@ final class ChainWriter implements Replay.Listener, AutoCloseable {
     private boolean isBackupDue(Mark end) {
         Base last = base;
         if (last != null && !Files.exists(folder.resolve(BackupChain.name(last.mark())))) {
-            lines.accept("the full backup of " + last.mark() + " has vanished from " + folder);
+            lines.accept("the full backup of " + last.mark() + " has disappeared from " + folder);
             base = null;
             return true;
         }
@@ -204,7 +204,7 @@ final class ChainWriter implements Replay.Listener, AutoCloseable {
                     now + (base == null ? Math.min(RETRY_NANOS, URGENT_RETRY_FACTOR * (now - begin)) : RETRY_NANOS);
             String why = FileFault.text(e);
             if (!why.equals(backupFault)) {
-                lines.accept("a full backup in " + folder + " has failed, and will be repeated: " + why);
+                lines.accept("a full backup in " + folder + " failed, and will be retried: " + why);
             }
             backupFault = why;
             return;

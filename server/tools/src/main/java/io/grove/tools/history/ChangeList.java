@@ -183,7 +183,7 @@ final class ChangeList implements Replay.Listener {
     public boolean proven(Mark mark, MachineState state) {
         if (listed != null && mark.zxid() >= listed.zxid()) {
             if (!hasPassedListed) {
-                timeline.gap("the changes listed up to " + listed + " are not proven, and may be wrong");
+                timeline.gap("the changes listed up to " + listed + " are not verified, and may be wrong");
             }
             listed = null;
         }
@@ -200,7 +200,7 @@ final class ChangeList implements Replay.Listener {
     /** After the replay, names a requested zxid that the history has not reached. It may be a mistyped time. */
     void requireZxids() {
         if (listed != null) {
-            timeline.gap("the history ends without a proof of the changes listed up to " + listed);
+            timeline.gap("the history ends without a digest that verifies the changes listed up to " + listed);
         }
         if (proven == null || !wantsMore) {
             return;

@@ -139,7 +139,7 @@ final class ContinuousBackup {
             String why =
                     e instanceof GroveException failure ? failure.reason() + ": " + e.getMessage() : FileFault.text(e);
             if (!why.equals(trouble)) {
-                lines.accept("the backup in " + plan.folder() + " lags, and tries again: " + why);
+                lines.accept("the backup in " + plan.folder() + " is lagging, and will retry: " + why);
             }
             trouble = why;
         }
@@ -210,7 +210,7 @@ final class ContinuousBackup {
             members.read(Moment.LATEST, ahead);
             wasAdmitted = true;
             UUID ensemble = members.ensemble()
-                    .orElseThrow(() -> new IOException("the ensemble has no id yet; it gets one during the upgrade"));
+                    .orElseThrow(() -> new IOException("the ensemble has no ID yet; it gets one during the upgrade"));
             members.expect(ensemble);
             ChainWriter writer = new ChainWriter(plan, ensemble, lines);
             Replay replay = broken != null && broken.ensemble().equals(ensemble)

@@ -39,7 +39,7 @@ final class ContinuousBackupMetrics implements AutoCloseable {
             http = HttpServer.create(address, 0);
         } catch (IOException e) {
             throw new IOException(
-                    "the metrics can't be served at port " + address.getPort() + ": " + e.getMessage(), e);
+                    "the metrics cannot be served at port " + address.getPort() + ": " + e.getMessage(), e);
         }
         http.createContext("/metrics", exchange -> {
             try (exchange) {

@@ -147,7 +147,7 @@ public final class MemberHistory implements History, AutoCloseable {
             if ((isExpected || replay.proven().isPresent())
                     && ensemble.isPresent()
                     && !ensemble.equals(answer.ensemble())) {
-                throw new HistoryException("the member belongs to another ensemble than " + ensemble.get(), null);
+                throw new HistoryException("the member belongs to a different ensemble than " + ensemble.get(), null);
             }
             ensemble = answer.ensemble();
             logTime = answer.logTime(presentMs);
@@ -181,7 +181,7 @@ public final class MemberHistory implements History, AutoCloseable {
 
     private static String text(Exception failure) {
         return failure instanceof GroveException old && old.reason() == Reason.UNIMPLEMENTED
-                ? "the member is of an earlier version, which keeps no history, or this is not its client port"
+                ? "the member runs an earlier version, which keeps no history, or this is not its client port"
                 : String.valueOf(failure.getMessage());
     }
 

@@ -70,7 +70,7 @@ public final class ReplayedHistories implements Histories {
         }
         for (MemberStatus member : survey.answers()) {
             if (member.state().knownFeatureLevel() < FeatureLevel.ACCESS) {
-                return List.of(member.id() + " is of an earlier version, which cannot purge; nothing was purged");
+                return List.of(member.id() + " runs an earlier version, which cannot purge; nothing was purged");
             }
         }
         long term = survey.answers().stream()
@@ -113,7 +113,7 @@ public final class ReplayedHistories implements Histories {
                 if (failure.reason() == GroveException.Reason.NO_AUTH) {
                     throw failure.rethrown();
                 }
-                failures.add(member + " may still have its past: " + failure.reason() + ": " + failure.getMessage());
+                failures.add(member + " may still have its history: " + failure.reason() + ": " + failure.getMessage());
             }
         });
         return failures;

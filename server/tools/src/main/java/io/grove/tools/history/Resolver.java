@@ -65,16 +65,17 @@ final class Resolver {
         }
         if (timeMs > endMs + (log.presentMs() == 0 ? 0 : SKEW_MS_MAX)) {
             throw new HistoryException(
-                    "this history ends at " + reached + ", and can't tell what happened until " + moment + "; --at "
-                            + reached.zxid() + " takes its end",
+                    "this history ends at " + reached + ", so it does not cover " + moment + "; --at " + reached.zxid()
+                            + " selects its end",
                     null);
         }
     }
 
     private static HistoryException doubt(Moment moment, String what) {
         return new HistoryException(
-                "the log's clock " + what + ", so the writes before " + moment + " cannot be told from those after"
-                        + " it: give a zxid instead, which 'grove history list' shows",
+                "the log's clock " + what + ", so the writes before " + moment
+                        + " cannot be distinguished from later writes: give a zxid instead, which 'grove history"
+                        + " list' shows",
                 null);
     }
 }

@@ -22,29 +22,29 @@ import picocli.CommandLine.Option;
         name = "pod-certificate",
         hidden = true,
         mixinStandardHelpOptions = true,
-        description = "Fills an empty secret of Kubernetes with a certificate, or publishes its authority.")
+        description = "Fills an empty Kubernetes Secret with a certificate, or publishes its CA.")
 public final class PodCertificateCommand implements Callable<Integer> {
     private static final String AUTHORITY = "ca.crt";
     private static final List<String> FILES = List.of(AUTHORITY, "tls.crt", "tls.key");
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int TRIES = 5;
 
-    @Option(names = "--api", required = true, paramLabel = "HOST:PORT", description = "The API of Kubernetes.")
+    @Option(names = "--api", required = true, paramLabel = "HOST:PORT", description = "The Kubernetes API server.")
     private String address = "";
 
-    @Option(names = "--account", required = true, description = "The folder of the service account.")
+    @Option(names = "--account", required = true, description = "The directory of the service account.")
     private Path account = Path.of("");
 
-    @Option(names = "--folder", required = true, description = "The folder of ca.crt, tls.crt and tls.key.")
+    @Option(names = "--folder", required = true, description = "The directory of ca.crt, tls.crt and tls.key.")
     private Path folder = Path.of("");
 
-    @Option(names = "--secret", description = "Fills this secret if it is empty, and copies it into the folder.")
+    @Option(names = "--secret", description = "Fills this secret if it is empty, and copies it into the directory.")
     private @Nullable String secret;
 
     @Option(names = "--hosts", split = ",", description = "The names in a new certificate.")
     private List<String> hosts = List.of();
 
-    @Option(names = "--config-map", description = "Copies ca.crt from the folder into this ConfigMap.")
+    @Option(names = "--config-map", description = "Copies ca.crt from the directory into this ConfigMap.")
     private @Nullable String configMap;
 
     @Override
@@ -61,7 +61,7 @@ public final class PodCertificateCommand implements Callable<Integer> {
         } catch (KubernetesException | CertsException e) {
             System.err.println("grove: " + e.getMessage());
         } catch (IOException e) {
-            System.err.println("grove: the files in " + folder + " can't be used: " + e);
+            System.err.println("grove: the files in " + folder + " cannot be used: " + e);
         }
         return GroveCli.REFUSED;
     }

@@ -20,7 +20,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code grove snapshot inspect}: prints the content of a file, as totals or znode by znode. */
-@Command(name = "inspect", description = "Prints the content of a file: totals, or with --path znode by znode.")
+@Command(name = "inspect", description = "Prints a file's totals, or with --path its znodes.")
 final class InspectCommand extends SnapshotFileCommand {
     @Option(names = "--path", paramLabel = "PATH", description = "Prints this znode and all its descendants.")
     private @Nullable String path;

@@ -6,8 +6,8 @@ import picocli.CommandLine.Command;
 @Command(
         name = "snapshot",
         description = {
-            "Checks and prints a backup, or a snapshot of a member, without an ensemble.",
-            "Verifies checksums, invariants and digest of the whole file, and needs as much memory as a member."
+            "Verifies and inspects backup and snapshot files. No ensemble is needed.",
+            "Checks the whole file's checksums, invariants and digest, and needs as much memory as a member."
         },
         subcommands = {VerifyCommand.class, InspectCommand.class})
 public final class SnapshotCommand {}

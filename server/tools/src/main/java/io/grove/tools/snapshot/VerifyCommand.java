@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "verify",
         description = {
-            "Checks that a file is complete and intact. Exit codes: 0 it is, 1 it is not, 2 there is no file.",
+            "Checks that a file is complete and intact. Exit codes: 0 intact; 1 incomplete or damaged; 2 no such file.",
             "FILE may be the directory of a continuous backup: prints what each timeline covers, and any gaps."
         })
 final class VerifyCommand extends SnapshotFileCommand {

@@ -90,7 +90,7 @@ public final class TenantCalls implements AutoCloseable {
         } catch (InterruptedIOException e) {
             throw new GroveException(Reason.CLOSED, "interrupted");
         } catch (IOException e) {
-            throw new GroveException(Reason.INTERNAL, "the backup of " + tenant + " can't be read: " + e.getMessage());
+            throw new GroveException(Reason.INTERNAL, "the backup of " + tenant + " cannot be read: " + e.getMessage());
         }
     }
 

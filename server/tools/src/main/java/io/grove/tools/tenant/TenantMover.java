@@ -186,7 +186,7 @@ public final class TenantMover implements TenantMoves {
         progress.accept("Freezing " + name + ".");
         Standing left =
                 from.apply(new Command.MoveTenant(TenantStep.LEAVE, name, 0, 0, destination, List.of(), List.of()));
-        progress.accept("Ending its sessions.");
+        progress.accept("Closing its sessions.");
         int ended = 0;
         for (List<Long> ids = left.sessions(); !ids.isEmpty(); ids = ask(from).sessions()) {
             for (int first = 0; first < ids.size(); first += KILLS_AT_ONCE) {
@@ -218,7 +218,7 @@ public final class TenantMover implements TenantMoves {
             MoveState moveState = ask(from).moveState();
             String destination = moveState.destination();
             if (moveState.phase() == Phase.LEFT && !destination.isEmpty() && !isForced) {
-                throw refused("the tenant " + name + " has left for the ensemble " + destination
+                throw refused("the tenant " + name + " has moved to the ensemble " + destination
                         + ": make sure that it is not served there, then add --force");
             }
             awaitLeases(moveState.phase() == Phase.LEFT ? moveState.leaseMs() : 0);
@@ -253,7 +253,7 @@ public final class TenantMover implements TenantMoves {
             omissions.add("The tenant was not frozen for this backup: it lacks later writes,"
                     + " and its source may still serve it.");
         } else if (!copy.tenant().moveState().destination().isEmpty()) {
-            omissions.add("The tenant had left for the ensemble "
+            omissions.add("The tenant had moved to the ensemble "
                     + copy.tenant().moveState().destination()
                     + ": this backup lacks the writes there, and that ensemble may still serve it.");
         }
@@ -307,8 +307,7 @@ public final class TenantMover implements TenantMoves {
 
     private void awaitLeases(long restMs) throws InterruptedException {
         if (restMs > 0) {
-            progress.accept(
-                    "Waiting " + restMs + " ms, until no client can believe that it holds a lock at the source.");
+            progress.accept("Waiting " + restMs + " ms, until all locks held at the source have expired.");
             Thread.sleep(restMs);
         }
     }

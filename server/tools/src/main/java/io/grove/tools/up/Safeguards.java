@@ -140,7 +140,7 @@ final class Safeguards {
             close(client, "/zookeeper", Acl.readOnly());
             close(client, "/zookeeper/quota", Acl.readOnly());
         } catch (GroveException e) {
-            throw new EnsembleException("the access control lists can't be closed: " + e.getMessage());
+            throw new EnsembleException("the ACLs cannot be restricted: " + e.getMessage());
         }
     }
 

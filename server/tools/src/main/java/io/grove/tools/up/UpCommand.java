@@ -33,11 +33,12 @@ import picocli.CommandLine.Option;
 /** {@code grove up}: runs three members as processes on this machine, until Ctrl-C. */
 @Command(
         name = "up",
-        description = "Runs three members as processes on this machine, on loopback, until Ctrl-C (or SIGTERM).",
+        description = "Runs a three-member ensemble on this machine. The members listen on loopback, and run until"
+                + " Ctrl-C or SIGTERM.",
         footer = {
             "",
-            "Another `up` with the same folder starts the same ensemble again.",
-            "Exit codes: 2 usage, 4 it could not be started or all members have ended."
+            "Running 'grove up' again with the same directory restarts the same ensemble.",
+            "Exit codes: 2 usage error; 4 the ensemble could not start, or all members have exited."
         })
 public final class UpCommand implements Callable<Integer> {
     private static final int CANNOT_START = 4;
@@ -47,16 +48,15 @@ public final class UpCommand implements Callable<Integer> {
 
     @Option(
             names = "--data",
-            paramLabel = "FOLDER",
-            description = "Folder for the data and logs of all members. Default: ${DEFAULT-VALUE}")
+            paramLabel = "DIR",
+            description = "Directory for the data and logs of all members. Default: ${DEFAULT-VALUE}")
     private Path data = Path.of("grove-data");
 
     @Option(
             names = "--base-port",
             paramLabel = "PORT",
-            description =
-                    "Ports of m1 are 1 to 6 above it (clients, members, Raft, metrics, clients of ZooKeeper, console),"
-                            + " those of m2 101 to 106, and so on. 0: any that are free. Default: ${DEFAULT-VALUE}")
+            description = "m1 uses the ports PORT+1 to PORT+6 (client, peer, Raft, admin, ZooKeeper, console), m2"
+                    + " PORT+101 to PORT+106, and so on. 0 picks free ports. Default: ${DEFAULT-VALUE}")
     private int basePort = DEFAULT_BASE_PORT;
 
     @Option(names = "--members", paramLabel = "N", description = "1, 3 or 5 members. Default: ${DEFAULT-VALUE}")
@@ -65,12 +65,13 @@ public final class UpCommand implements Callable<Integer> {
     @Option(
             names = "--set",
             paramLabel = "KEY=VALUE",
-            description = "A setting of all members, such as tick=100ms. May be repeated.")
+            description = "A setting for all members, such as tick=100ms. May be repeated.")
     private Map<String, String> settings = new LinkedHashMap<>();
 
     @Option(
             names = "--secure",
-            description = "With certificates, a superuser and closed access control lists. The folder then stays so.")
+            description =
+                    "Adds certificates, a superuser and restrictive ACLs. The directory stays secured from then on.")
     private boolean secure;
 
     @Mixin
@@ -87,7 +88,8 @@ public final class UpCommand implements Callable<Integer> {
         if (basePort < 0
                 || basePort > EnsembleLayout.BASE_PORT_MAX
                 || !List.of(1, 3, 5).contains(members)) {
-            err.println("grove: --base-port is 0 to " + EnsembleLayout.BASE_PORT_MAX + ", --members is 1, 3 or 5");
+            err.println("grove: --base-port must be 0 to " + EnsembleLayout.BASE_PORT_MAX
+                    + ", and --members must be 1, 3 or 5");
             return 2;
         }
         try {
@@ -120,12 +122,13 @@ public final class UpCommand implements Callable<Integer> {
                 : EnsembleLayout.atBasePort(folder, basePort, members);
         EnsembleLayout layout = isSecure ? open.withTls(guards.clientTls()) : open;
         if (!settings.getOrDefault(CONSOLE_PORT, OFF).equals(OFF)) {
-            throw new EnsembleException("--set " + CONSOLE_PORT + ": each member has its own; 0 turns the console off");
+            throw new EnsembleException(
+                    "--set " + CONSOLE_PORT + ": each member has its own port; 0 turns the console off");
         }
         for (String key : settings.keySet()) {
             if (layout.flags("m1").stream().anyMatch(flag -> flag.startsWith("--" + key + "="))) {
                 throw new EnsembleException(
-                        "--set " + key + ": each member has its own (--base-port, --data and --members choose them)");
+                        "--set " + key + ": each member has its own value (set by --base-port, --data and --members)");
             }
         }
         List<String> flags = settings.entrySet().stream()
@@ -223,7 +226,7 @@ public final class UpCommand implements Callable<Integer> {
                             : "   Log in as " + Safeguards.SUPERUSER + ", with the password in "
                                     + layout.folder().resolve(Safeguards.PASSWORD_FILE)));
         }
-        out.println("Clients of ZooKeeper connect " + (variables == null ? "to " : "with TLS to ")
+        out.println("ZooKeeper clients connect " + (variables == null ? "to " : "with TLS to ")
                 + layout.zookeeperAddresses());
         out.println("Logs: " + layout.folder() + "/m*/m*.log   Stop: Ctrl-C, or kill "
                 + ProcessHandle.current().pid());
@@ -249,7 +252,7 @@ public final class UpCommand implements Callable<Integer> {
             ChildProcess process = ensemble.process(id);
             process.onExit(() -> {
                 if (!stopping) {
-                    err.println("grove: " + id + " has ended: " + process.lastWords());
+                    err.println("grove: " + id + " has exited: " + process.lastWords());
                 }
                 running.countDown();
             });
