@@ -18,6 +18,10 @@ public abstract class ConnectedCommand extends BaseCommand {
     private static final Duration SURVEY_LIMIT = Duration.ofSeconds(1);
     private static final int FIRST_NUMBERS_LEVEL = 2;
 
+    /** What gRPC and Netty report when another protocol answers, or a member that lacks the call. */
+    private static final String WRONG_PORT = "INTERNAL: http2 exception.*|UNIMPLEMENTED: Method not found.*"
+            + "|UNAVAILABLE: (Network closed|io exception.*reset by peer).*";
+
     @Mixin
     private final ConnectionOptions connection = new ConnectionOptions();
 
@@ -44,6 +48,13 @@ public abstract class ConnectedCommand extends BaseCommand {
 
     /** The same failure; if the state of the ensemble may be the cause, the message describes it. */
     final GroveException explained(GroveException failure) {
+        String message = String.valueOf(failure.getMessage());
+        String plain = message.replaceFirst(
+                WRONG_PORT, "gave no valid answer: is it a running, up-to-date member, at its client port?");
+        if (!plain.equals(message)) {
+            Reason reason = failure.reason() == Reason.INTERNAL ? Reason.REQUEST_TIMEOUT : failure.reason();
+            return explained(new GroveException(reason, plain.replaceFirst("^gave", "the server gave")));
+        }
         return switch (failure.reason()) {
             case REQUEST_TIMEOUT, NO_LEADER, OUTCOME_UNKNOWN -> {
                 EnsembleSurvey survey = quickSurvey();

@@ -55,10 +55,7 @@ public final class ConnectionOptions {
                     + " $GROVE_CONTEXT, or the current context")
     private @Nullable String context;
 
-    @Option(
-            names = "--zone",
-            paramLabel = "NAME",
-            description = "Prefers the members in this zone. Default: $GROVE_ZONE")
+    @Option(names = "--zone", paramLabel = "NAME", description = "Prefers members in this zone. Default: $GROVE_ZONE")
     private @Nullable String zone;
 
     @Option(

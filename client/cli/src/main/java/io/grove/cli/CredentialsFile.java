@@ -2,13 +2,12 @@ package io.grove.cli;
 
 import io.grove.api.internal.text.SavedText;
 import io.grove.cli.context.Connection;
+import io.grove.cli.file.UserPath;
 import io.grove.client.Credential;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,10 +60,7 @@ public final class CredentialsFile {
         } catch (CharacterCodingException e) {
             throw new IllegalArgumentException(file + " is not UTF-8 text", e);
         } catch (IOException e) {
-            String why = e instanceof NoSuchFileException
-                    ? "there is no such file"
-                    : e instanceof AccessDeniedException ? "permission denied" : e.getMessage();
-            throw new IllegalArgumentException("cannot read credentials from " + file + ": " + why, e);
+            throw new IllegalArgumentException("cannot read credentials from " + file + ": " + UserPath.fault(e), e);
         }
     }
 }

@@ -20,8 +20,8 @@ public final class OutputOptions {
                 names = {"-o", "--output"},
                 paramLabel = "FORMAT",
                 description =
-                        "text, json (one object per line), yaml (one document per object) or value (only the data,"
-                                + " path or number). Default: text")
+                        "text, json (one object per line), yaml (one document per object) or value (only the data, path"
+                                + " or number). Default: text")
         private @Nullable OutputFormat format;
 
         @Option(names = "--json", description = "The same as --output json.")

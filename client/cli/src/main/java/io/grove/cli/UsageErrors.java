@@ -36,6 +36,8 @@ final class UsageErrors {
             Map.entry("^Unknown subcommand ('.*')\\.", "there is no command $1"),
             Map.entry("^Invalid value for (?:option '(\\S+)'(?: \\(\\S+\\))?|pos.*? \\((\\S+)\\)): ", "invalid $1$2: "),
             Map.entry("' is not (?:a long|an int)$", "' is not a whole number, or is too large"),
+            Map.entry("For input string: \"(.*)\".*", "'$1' is not a number"),
+            Map.entry("^Value for .*?'(\\S+)'.* in (\\S+) format.*", "$1 must be $2"),
             Map.entry("expected one of \\[(.*)] \\(case-insensitive\\) but was ('.*')", "$2 is not one of $1"),
             Map.entry("^option '(\\S+)'.* should be specified only once", "$1 is given more than once"),
             Map.entry("^Error: expected only one match but got (.*?)=\\{.*", "give $1 only once"),

@@ -337,7 +337,8 @@ class GroveCliTest {
                 get /a --zone a --zone b      | --zone is given more than once
                 get /a -o text -o value       | "give [-o=FORMAT | --json] only once"
                 get /a -o xml                 | invalid --output: 'xml' is not one of TEXT, JSON, YAML, VALUE
-                add /a one                    | invalid NUMBER: 'one' is not a whole number, or is too large
+                sessions kill me              | invalid SESSION: 'me' is not a number
+            add /a one                    | invalid NUMBER: 'one' is not a whole number, or is too large
                 set /a two words              | unexpected argument 'words'; put a value that contains spaces in quotes
                 create /a b --version 3       | this command cannot check a version; 'grove --version' prints Grove's
                 """)

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Unmatched;
 
 /** {@code grove server}: runs one member. All its flags are passed to the server. */
@@ -13,20 +12,13 @@ import picocli.CommandLine.Unmatched;
         name = "server",
         description = {
             "Runs one member.",
-            "Settings come from --KEY=VALUE, from GROVE_KEY variables and from the file named by --config.",
+            "Settings come from --KEY=VALUE, from GROVE_KEY variables and from the file named by --config=FILE.",
             "Three are required: member (this member's ID), members (all members, each as"
                     + " ID=HOST:CLIENT_PORT:PEER_PORT:RAFT_PORT) and data (the data directory).",
             "docs/reference/configuration.md lists all settings."
         },
         footer = {"", "Exit codes: 0 stopped; 2 invalid configuration; 4 cannot start or continue."})
 final class ServerCommand implements Callable<Integer> {
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            description = "Shows this help.")
-    @SuppressWarnings("UnusedVariable")
-    private boolean help;
-
     @Unmatched
     private List<String> flags = new ArrayList<>();
 

@@ -42,8 +42,7 @@ public final class AccessCommand {
 
         @Option(
                 names = "--report",
-                description = "Only reports, even if the path was closed: 'grove audit --refused' lists the clients"
-                        + " without a grant.")
+                description = "Rejects nothing; 'grove audit --refused' lists the clients without a grant.")
         private boolean isReport;
 
         @Override
@@ -65,9 +64,7 @@ public final class AccessCommand {
     }
 
     /** Ends the closing or the report mode of a path. */
-    @Command(
-            name = "open",
-            description = "Opens a closed path, or ends its report mode. Closed paths above and below it stay closed.")
+    @Command(name = "open", description = "Opens a closed or reported path. Closed paths above and below stay closed.")
     static final class Open extends PolicyCommand {
         @Parameters(index = "0", paramLabel = "PATH", description = "The root of the subtree, which need not exist.")
         private String path = "";

@@ -31,8 +31,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "apply",
         description = {
-            "Applies a YAML or JSON file that describes znodes or the access policy. Prints each change: +"
-                    + " created, ~ set, - deleted. 'grove tree PATH --output yaml' prints such a file.",
+            "Applies a YAML or JSON file that describes znodes or the access policy. Prints each change: + created, ~"
+                    + " set, - deleted. 'grove tree PATH --output yaml' prints such a file.",
             "The changes are applied atomically, and are rejected if another client changes the same znodes"
                     + " concurrently. ACLs in the file may be set in separate steps; other ACLs are unchanged.",
             "A file with the field 'access' describes the policy instead: users, roles, closed paths and tenants."
@@ -43,7 +43,7 @@ public final class ApplyCommand extends ConnectedCommand {
             names = {"-f", "--file"},
             required = true,
             paramLabel = "FILE",
-            description = "The file; - means standard input.")
+            description = "The file, or - for stdin.")
     private Path file = Path.of("");
 
     @Option(names = "--dry-run", description = "Changes nothing, and prints what would change.")

@@ -72,7 +72,7 @@ public final class CanICommand extends PolicyCommand {
             return admin.checkDuty(duty.get(), identities);
         }
         throw wrongUsage(
-                "ACTION must be read, write, create, delete or admin with a path, or observe, members, sessions,"
-                        + " backup or quotas without one");
+                "ACTION must be read, write, create, delete or admin with a path, or observe, members, sessions, backup"
+                        + " or quotas without one");
     }
 }

@@ -27,8 +27,6 @@ import picocli.CommandLine.Parameters;
 /** {@code grove certs}: makes the certificates of members and clients. */
 @Command(
         name = "certs",
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND",
         description = {
             "Creates TLS certificates, and the configuration of a secure ensemble.",
             "The certificates are PEM files in one directory: ca.crt and ca.key for the certificate authority (CA), and"
@@ -48,7 +46,6 @@ public final class CertsCommand {
     private CertsCommand() {}
 
     /** A step that reports what is wrong in one line. */
-    @Command(mixinStandardHelpOptions = true)
     abstract static class Step extends BaseCommand {
         @Mixin
         private final OutputOptions output = new OutputOptions();
@@ -309,8 +306,6 @@ public final class CertsCommand {
     /** Replaces the authority. */
     @Command(
             name = "authority",
-            mixinStandardHelpOptions = true,
-            synopsisSubcommandLabel = "COMMAND",
             description = "Replaces the CA in three steps: 'renew', then 'grove certs renew --all', then 'finish'.",
             subcommands = {RenewAuthority.class, FinishAuthority.class})
     static final class Authority {

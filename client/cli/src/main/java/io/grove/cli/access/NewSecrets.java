@@ -34,8 +34,7 @@ abstract class NewSecrets extends PolicyCommand {
     @Option(
             names = "--folder",
             paramLabel = "DIR",
-            description = "Writes the secret to the new file NAME.auth in this directory, for --auth-file, instead of"
-                    + " printing it.")
+            description = "Writes the secret to a new file DIR/NAME.auth, for --auth-file, instead of printing it.")
     private @Nullable Path folder;
 
     /** Applies some edits, and gives each user a new secret in the same step. */

@@ -86,9 +86,7 @@ public final class RoleCommand {
     }
 
     /** Sets the permissions of a role at and below a path. */
-    @Command(
-            name = "grant",
-            description = "Sets the permissions of a role at and below a path. Adds the role if it is missing.")
+    @Command(name = "grant", description = "Sets a role's permissions at and below a path. Adds the role if needed.")
     static final class Grant extends OfRole {
         @Parameters(index = "1", paramLabel = "PATH", description = "The root of the subtree, which need not exist.")
         private String path = "";
@@ -113,9 +111,7 @@ public final class RoleCommand {
     }
 
     /** Removes the grant of a role at a path. */
-    @Command(
-            name = "revoke",
-            description = "Removes a role's grant at a path. Its grants above and below that path remain.")
+    @Command(name = "revoke", description = "Removes a role's grant at a path. Its grants at other paths remain.")
     static final class Revoke extends OfRole {
         @Parameters(index = "1", paramLabel = "PATH", description = "The root of the subtree, which need not exist.")
         private String path = "";
@@ -164,9 +160,7 @@ public final class RoleCommand {
     }
 
     /** Removes members from a role. */
-    @Command(
-            name = "unbind",
-            description = "Removes members from a role. Their clients reconnect and keep their sessions.")
+    @Command(name = "unbind", description = "Removes members from a role. They reconnect and keep their sessions.")
     static final class Unbind extends OfMembers {
         @Override
         protected int run(GroveAdmin admin) {

@@ -40,10 +40,7 @@ abstract class TenantChange extends NewSecrets {
                     + " added, and its secret is printed once.")
     private List<Identity> owners = new ArrayList<>();
 
-    @Option(
-            names = "--bytes",
-            paramLabel = "SIZE",
-            description = "Size limit for data, names and ACLs, such as 200MiB.")
+    @Option(names = "--bytes", paramLabel = "SIZE", description = "Limit on data, names and ACLs, such as 200MiB.")
     private @Nullable String bytes;
 
     @Option(names = "--znodes", paramLabel = "N", description = "Znode limit, including the root.")
@@ -58,13 +55,10 @@ abstract class TenantChange extends NewSecrets {
     @Option(
             names = "--requests",
             paramLabel = "N/s",
-            description = "Rate limit for requests per member and for writes per ensemble, such as 5000/s.")
+            description = "Rate limit on requests per member and writes per ensemble, such as 5000/s.")
     private @Nullable String requests;
 
-    @Option(
-            names = "--burst",
-            paramLabel = "N",
-            description = "Requests allowed in a burst after a pause. Default: one second's worth")
+    @Option(names = "--burst", paramLabel = "N", description = "Requests in a burst. Default: one second's worth")
     private @Nullable String burst;
 
     final String name() {
@@ -125,8 +119,8 @@ abstract class TenantChange extends NewSecrets {
                         output().remark(usage.tenant().root() + " already exists; znodes: " + usage.znodes()
                                 + ", bytes: "
                                 + TenantLimit.BYTES.amount(usage.bytes())
-                                + ". Its clients need a role's grant; 'grove audit --refused' lists the clients"
-                                + " without one");
+                                + ". Its clients need a role's grant; 'grove audit --refused' lists the clients without"
+                                + " one");
                     }
                     new TenantReport(List.of(usage)).excesses().forEach(output()::warning);
                 }
@@ -146,16 +140,10 @@ abstract class TenantChange extends NewSecrets {
                 "Limits that you omit do not apply."
             })
     static final class Add extends TenantChange {
-        @Option(
-                names = "--root",
-                paramLabel = "PATH",
-                description = "The absolute path of the tenant's subtree. Default: /NAME")
+        @Option(names = "--root", paramLabel = "PATH", description = "The tenant's absolute root path. Default: /NAME")
         private @Nullable String root;
 
-        @Option(
-                names = "--report",
-                description =
-                        "Leaves the root open for now; 'grove audit --refused' lists the clients without a grant.")
+        @Option(names = "--report", description = "Puts the root in report mode; see 'grove access close --help'.")
         private boolean isReport;
 
         @Override
@@ -215,9 +203,7 @@ abstract class TenantChange extends NewSecrets {
     }
 
     /** Changes a tenant. */
-    @Command(
-            name = "set",
-            description = "Changes a tenant's limits or owners. 'none' removes a limit; --owner replaces all owners.")
+    @Command(name = "set", description = "Changes a tenant. 'none' removes a limit; --owner replaces all owners.")
     static final class Change extends TenantChange {
         @Override
         protected int run(GroveAdmin admin) {

@@ -8,12 +8,12 @@ import io.grove.cli.Output;
 import io.grove.cli.TenantMoves;
 import io.grove.cli.TextTable;
 import io.grove.cli.context.Reachability;
+import io.grove.cli.file.UserPath;
 import io.grove.cli.history.BackupDestination;
 import io.grove.cli.history.FolderBackup;
 import io.grove.cli.policy.Texts;
 import io.grove.client.ClientConfig;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -67,11 +67,7 @@ abstract class TenantMoveCommand extends ConnectedCommand {
                 "Its sessions are closed, and it is unavailable during the copy. After a failure, repeat the command."
             })
     static final class Move extends TenantMoveCommand {
-        @Option(
-                names = "--to",
-                required = true,
-                paramLabel = "CONTEXT",
-                description = "The context of the destination.")
+        @Option(names = "--to", required = true, paramLabel = "CONTEXT", description = "The destination's context.")
         private String context = "";
 
         @Option(names = "--dry-run", description = "Only checks, and lists the roles and users that would stay behind.")
@@ -108,9 +104,7 @@ abstract class TenantMoveCommand extends ConnectedCommand {
     }
 
     /** Gives a move up. */
-    @Command(
-            name = "unfreeze",
-            description = "Serves a frozen tenant again. Make sure that no other ensemble serves it.")
+    @Command(name = "unfreeze", description = "Serves a frozen tenant again. Make sure no other ensemble serves it.")
     static final class Unfreeze extends TenantMoveCommand {
         @Option(names = "--force", description = "Unfreezes it even if 'grove tenant move' froze it.")
         private boolean isForced;
@@ -123,9 +117,7 @@ abstract class TenantMoveCommand extends ConnectedCommand {
     }
 
     /** The second step. */
-    @Command(
-            name = "backup",
-            description = "Writes a backup of one tenant, without its ephemerals. Requires the backup duty.")
+    @Command(name = "backup", description = "Backs up one tenant, without its ephemerals. Requires the backup duty.")
     static final class Backup extends TenantMoveCommand {
         @Parameters(
                 index = "1",
@@ -163,13 +155,9 @@ abstract class TenantMoveCommand extends ConnectedCommand {
     /** The third step. */
     @Command(
             name = "restore",
-            description = "Restores a tenant into a running ensemble that does not have it. After a failure, repeat the"
-                    + " command.")
+            description = "Restores a tenant into a running ensemble that lacks it. Repeat it after a failure.")
     static final class Restore extends TenantMoveCommand {
-        @Parameters(
-                index = "1",
-                paramLabel = "FILE",
-                description = "A backup of the tenant or of its whole ensemble; - for standard input.")
+        @Parameters(index = "1", paramLabel = "FILE", description = "A tenant or ensemble backup, or - for stdin.")
         private Path file = Path.of("");
 
         @Override
@@ -177,8 +165,7 @@ abstract class TenantMoveCommand extends ConnectedCommand {
             try {
                 return print(moves.restore(file, reached(connection())), "here");
             } catch (IOException e) {
-                String why = e instanceof NoSuchFileException ? "there is no such file" : e.getMessage();
-                output().failure("UNREADABLE", file + " cannot be read: " + why, Optional.empty());
+                output().failure("UNREADABLE", file + " cannot be read: " + UserPath.fault(e), Optional.empty());
                 return GroveCli.REFUSED;
             }
         }
@@ -187,16 +174,12 @@ abstract class TenantMoveCommand extends ConnectedCommand {
     /** The last step. */
     @Command(
             name = "discard",
-            description = {
-                "Deletes a tenant that has moved, or an incomplete copy, with its znodes, quotas and roles.",
-                "Its users remain, and its root stays a closed path."
-            })
+            description = "Deletes a tenant that has moved, or an incomplete copy, with its znodes, quotas and roles."
+                    + " Its users remain, and its root stays a closed path.")
     static final class Discard extends TenantMoveCommand {
         @Option(
                 names = "--force",
-                description =
-                        "Discards a frozen tenant even if its move did not finish. Make sure that another ensemble"
-                                + " serves it.")
+                description = "Even if its move did not finish. Make sure another ensemble serves it.")
         private boolean isForced;
 
         @Override

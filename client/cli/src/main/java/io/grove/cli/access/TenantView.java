@@ -22,8 +22,8 @@ import picocli.CommandLine.Parameters;
 /** The commands that print the use of tenants beside their limits. */
 abstract class TenantView extends PolicyCommand {
     private static final String RULES =
-            "Watches and requests are shown for the busiest member. Delayed and rejected requests are counted"
-                    + " since each member started.";
+            "Watches and requests are shown for the busiest member. Delayed and rejected requests are counted since"
+                    + " each member started.";
     private static final String NEEDS =
             "Requires the observe duty; a tenant's owner sees only that tenant. Exit code 5: a member does not answer.";
 
@@ -48,7 +48,7 @@ abstract class TenantView extends PolicyCommand {
     @Command(
             name = "list",
             aliases = "ls",
-            description = {"Lists the tenants with their usage and limits.", RULES, NEEDS})
+            description = {"Lists the tenants with usage and limits.", RULES, NEEDS})
     static final class Ls extends TenantView {
         @Override
         void print(GroveAdmin admin, Map<String, List<TenantUsage>> tenants) {
@@ -78,7 +78,7 @@ abstract class TenantView extends PolicyCommand {
     /** Prints one tenant. */
     @Command(
             name = "show",
-            description = {"Prints a tenant's owners, roles and limits, and its usage on each member.", RULES, NEEDS})
+            description = {"Prints a tenant's owners, roles, limits and usage.", RULES, NEEDS})
     static final class Show extends TenantView {
         @Parameters(index = "0", paramLabel = "NAME", description = "The tenant.", converter = Texts.TenantName.class)
         private String name = "";

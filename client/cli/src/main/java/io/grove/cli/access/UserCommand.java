@@ -113,18 +113,12 @@ public final class UserCommand {
     }
 
     /** Removes a secret of a user. */
-    @Command(
-            name = "retire",
-            description = "Removes a user's secret. Connections that used it are closed with AUTH_FAILED.")
+    @Command(name = "retire", description = "Removes a user's secret. Connections that use it get AUTH_FAILED.")
     static final class Retire extends PolicyCommand {
         @Parameters(index = "0", paramLabel = "NAME", description = "The user.", converter = Texts.Name.class)
         private String user = "";
 
-        @Parameters(
-                index = "1",
-                arity = "0..1",
-                paramLabel = "ID",
-                description = "The secret's ID. Default: the older of the two secrets")
+        @Parameters(index = "1", arity = "0..1", paramLabel = "ID", description = "Its ID. Default: the older secret")
         private @Nullable String id;
 
         @Override
@@ -149,8 +143,8 @@ public final class UserCommand {
                 throw new GroveException(
                         Reason.BAD_ARGUMENTS,
                         "the user " + user
-                                + " has no older secret; add a new one with 'grove user rotate', or give ID to"
-                                + " remove the only one");
+                                + " has no older secret; add a new one with 'grove user rotate', or give ID to remove"
+                                + " the only one");
             }
             return secrets.get(0).id();
         }

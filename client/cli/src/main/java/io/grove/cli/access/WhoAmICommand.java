@@ -8,9 +8,7 @@ import io.grove.client.Identity;
 import picocli.CommandLine.Command;
 
 /** {@code grove whoami}: prints the identities of the caller. */
-@Command(
-        name = "whoami",
-        description = "Prints your identities. They come from --auth, your token, your certificate and your address.")
+@Command(name = "whoami", description = "Prints your identities (from --auth, token, certificate and address).")
 public final class WhoAmICommand extends ReaderCommand {
     @Override
     protected int run(GroveReader reader) throws Exception {

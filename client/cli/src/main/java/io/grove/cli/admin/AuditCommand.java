@@ -49,11 +49,7 @@ public final class AuditCommand extends ConnectedCommand {
             converter = PastTime.class)
     private @Nullable Instant since;
 
-    @Option(
-            names = "--until",
-            paramLabel = "TIME",
-            description = "Only before this time, in the same form.",
-            converter = PastTime.class)
+    @Option(names = "--until", paramLabel = "TIME", description = "Only before this time.", converter = PastTime.class)
     private @Nullable Instant until;
 
     @Option(
@@ -63,11 +59,7 @@ public final class AuditCommand extends ConnectedCommand {
                     + " means the ensemble itself.")
     private String user = "";
 
-    @Option(
-            names = "--operation",
-            paramLabel = "NAME",
-            split = ",",
-            description = "Only these operations, such as delete,delete_tree.")
+    @Option(names = "--operation", paramLabel = "NAME", split = ",", description = "Only these, such as delete,set.")
     private Set<String> operations = Set.of();
 
     @Option(names = "--tenant", paramLabel = "NAME", description = "Only the records of this tenant.")
@@ -93,8 +85,7 @@ public final class AuditCommand extends ConnectedCommand {
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            description = "Reads the records from a member's data directory or audit.folder. The member need not be"
-                    + " running.")
+            description = "Reads a member's data directory or audit.folder. The member need not be running.")
     private @Nullable Path data;
 
     @Override

@@ -22,10 +22,8 @@ import picocli.CommandLine.Option;
 /** {@code grove bench}: puts load on an ensemble and measures. */
 @Command(
         name = "bench",
-        description = {
-            "Measures an ensemble's throughput, latency and CPU time per operation.",
-            "Clients run in a closed loop. The znodes below /grove-bench are not deleted afterwards."
-        },
+        description = "Measures an ensemble's throughput, latency and CPU time per operation."
+                + " Clients run in a closed loop. The znodes below /grove-bench are not deleted afterwards.",
         footerHeading = "%nWorkloads:%n",
         footer = {
             "  set               sets the data of a znode of the client",
@@ -57,10 +55,7 @@ public final class BenchCommand extends ConnectedCommand {
     @Option(names = "--clients", paramLabel = "N", description = "Number of sessions. Default: ${DEFAULT-VALUE}")
     private int clients = 4;
 
-    @Option(
-            names = "--outstanding",
-            paramLabel = "N",
-            description = "Concurrent operations per client. Default: ${DEFAULT-VALUE}")
+    @Option(names = "--outstanding", paramLabel = "N", description = "In flight per client. Default: ${DEFAULT-VALUE}")
     private int outstanding = 16;
 
     @Option(names = "--value-bytes", paramLabel = "N", description = "Data size in bytes. Default: ${DEFAULT-VALUE}")

@@ -39,10 +39,7 @@ public final class MembersCommand {
     private MembersCommand() {}
 
     /** Lists the members. */
-    @Command(
-            name = "list",
-            aliases = "ls",
-            description = "Lists the members. LAG is the number of log entries behind the leader.")
+    @Command(name = "list", aliases = "ls", description = "Lists the members. LAG is counted in log entries.")
     static final class Ls extends AdminCommand {
         @Override
         protected int run(GroveAdmin admin) {
@@ -58,9 +55,7 @@ public final class MembersCommand {
         @Option(
                 names = "--catch-up",
                 paramLabel = "SECONDS",
-                description =
-                        "Timeout for a new member to catch up, in seconds or with a unit. Default: 60, plus 60 per"
-                                + " 256 MiB of state.",
+                description = "Timeout for a new member to catch up. Default: 60s, plus 60s per 256 MiB of state.",
                 converter = DurationOption.Seconds.class)
         private @Nullable Duration givenCatchUp;
 
@@ -108,14 +103,9 @@ public final class MembersCommand {
     }
 
     /** Adds a member. */
-    @Command(
-            name = "add",
-            description = "Adds a member that was started with --join=true. It does not vote until it is promoted.")
+    @Command(name = "add", description = "Adds a member started with --join=true. It has no vote until promoted.")
     static final class Add extends Change {
-        @Parameters(
-                index = "0",
-                paramLabel = "MEMBER",
-                description = "host:peer-port, or id=host:client-port:peer-port:raft-port.")
+        @Parameters(index = "0", paramLabel = "MEMBER", description = "host:peer-port, or an entry as in 'members'.")
         private String member = "";
 
         @Option(names = "--promote", description = "Promotes the member to a voter as soon as it has caught up.")
@@ -140,10 +130,7 @@ public final class MembersCommand {
     }
 
     /** Removes a member. */
-    @Command(
-            name = "remove",
-            aliases = "rm",
-            description = "Removes a member. If the member is running, it exits with code 6.")
+    @Command(name = "remove", aliases = "rm", description = "Removes a member. A running member exits with code 6.")
     static final class Remove extends Change {
         @Parameters(index = "0", paramLabel = "ID", description = "The member's ID.")
         private String id = "";
@@ -160,10 +147,7 @@ public final class MembersCommand {
         @Parameters(index = "0", paramLabel = "ID", description = "The ID of the member to remove, running or not.")
         private String id = "";
 
-        @Parameters(
-                index = "1",
-                paramLabel = "MEMBER",
-                description = "The member to add: host:peer-port, or id=host:client-port:peer-port:raft-port.")
+        @Parameters(index = "1", paramLabel = "MEMBER", description = "The new member, as for 'members add'.")
         private String member = "";
 
         @Override
@@ -173,9 +157,7 @@ public final class MembersCommand {
     }
 
     /** Transfers leadership to another member. */
-    @Command(
-            name = "transfer",
-            description = "Transfers leadership to the given member, or to the most up-to-date follower.")
+    @Command(name = "transfer", description = "Transfers leadership to a member, by default the most up-to-date one.")
     static final class Transfer extends AdminCommand {
         @Parameters(index = "0", arity = "0..1", paramLabel = "ID", description = "The ID of a voter.")
         private String id = "";

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -50,10 +51,7 @@ public final class SessionsCommand {
     }
 
     /** Lists the sessions. */
-    @Command(
-            name = "list",
-            aliases = "ls",
-            description = "Lists the sessions. EPOCH is the number of times that the client has connected.")
+    @Command(name = "list", aliases = "ls", description = "Lists the sessions. EPOCH counts a client's connections.")
     static final class Ls extends AdminCommand {
         @Option(names = "--tenant", paramLabel = "NAME", description = "Only the sessions of this tenant.")
         private String tenant = "";
@@ -142,11 +140,7 @@ public final class SessionsCommand {
     /** Lists the ephemerals of a session. */
     @Command(name = "ephemerals", description = "Lists a session's ephemeral znodes.")
     static final class Ephemerals extends ReaderCommand {
-        @Parameters(
-                index = "0",
-                paramLabel = "SESSION",
-                description = "The session ID.",
-                converter = Texts.SessionNumber.class)
+        @Parameters(index = "0", paramLabel = "SESSION", description = "Its ID.", converter = Texts.SessionNumber.class)
         private long session;
 
         @Override
@@ -174,15 +168,9 @@ public final class SessionsCommand {
     }
 
     /** Closes a session. */
-    @Command(
-            name = "kill",
-            description = "Closes a session and deletes its ephemeral znodes. Its client gets SESSION_EXPIRED.")
+    @Command(name = "kill", description = "Expires a session, which deletes its ephemeral znodes.")
     static final class Kill extends AdminCommand {
-        @Parameters(
-                index = "0",
-                paramLabel = "SESSION",
-                description = "The session ID.",
-                converter = Texts.SessionNumber.class)
+        @Parameters(index = "0", paramLabel = "SESSION", description = "Its ID.", converter = Texts.SessionNumber.class)
         private long session;
 
         @Override

@@ -80,8 +80,8 @@ public record Contexts(SortedMap<String, Context> all, String current, String pr
         if (!variable.isEmpty()) {
             if (!environment.getOrDefault("GROVE_SERVERS", "").isEmpty()) {
                 throw new ContextException(
-                        "GROVE_CONTEXT and GROVE_SERVERS are mutually exclusive: unset one of them, or give"
-                                + " --context or --servers");
+                        "GROVE_CONTEXT and GROVE_SERVERS are mutually exclusive: unset one of them, or give --context"
+                                + " or --servers");
             }
             return of(ContextFile.of(environment).read().get(variable), environment);
         }

@@ -166,8 +166,8 @@ final class YamlDocuments {
         for (Node source : merge.value() instanceof Sequence list ? list.items() : List.of(merge.value())) {
             if (!(source instanceof Mapping mapping)) {
                 throw merge.key()
-                        .wrong("the merge key << requires a mapping or a list of mappings; quote it to use it as"
-                                + " a name");
+                        .wrong("the merge key << requires a mapping or a list of mappings; quote it to use it as a"
+                                + " name");
             }
             mergedFields += mapping.fields().size() + 1;
             if (mergedFields > MERGED_FIELDS_MAX) {

@@ -37,9 +37,8 @@ import picocli.CommandLine.Parameters;
         name = "backup",
         description = {
             "Writes a backup of the whole ensemble at one zxid, without blocking writes.",
-            "The file appears once it is complete and synced to disk. 'grove snapshot verify' checks it, and the"
-                    + " setting",
-            "restore.file starts a new ensemble from it. Requires ADMIN on /zookeeper or the backup duty.",
+            "The file appears once it is complete and synced. 'grove snapshot verify' checks it.",
+            "The setting restore.file restores it. Requires ADMIN on /zookeeper or the backup duty.",
             "With --data, it reads a stopped member's data directory, including the log, and needs no ensemble.",
             "With --at, it backs up a past state. --follow writes a continuous backup, and --from reads one."
         })
@@ -59,15 +58,10 @@ public final class BackupCommand extends SessionsCommand.AdminCommand {
     @Option(names = "--stale", description = "Reads the state of any member, even if the ensemble has no leader.")
     private boolean isStale;
 
-    @Option(
-            names = "--data",
-            paramLabel = "DIR",
-            description = "Reads this data directory, without changing it. Its member must be stopped.")
+    @Option(names = "--data", paramLabel = "DIR", description = "Only reads this data directory of a stopped member.")
     private @Nullable Path data;
 
-    @Option(
-            names = "--incomplete",
-            description = "With --data: if the directory is damaged, backs up the data before the damage.")
+    @Option(names = "--incomplete", description = "With a damaged --data directory: backs up the readable part.")
     private boolean isIncomplete;
 
     @Option(

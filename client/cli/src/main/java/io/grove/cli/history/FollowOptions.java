@@ -17,10 +17,7 @@ final class FollowOptions {
 
     private static final Duration EVERY_MIN = Duration.ofMillis(100);
 
-    @Option(
-            names = "--follow",
-            paramLabel = "DIR",
-            description = "Writes a continuous backup into this directory instead of FILE, until stopped.")
+    @Option(names = "--follow", paramLabel = "DIR", description = "Writes a continuous backup here until stopped.")
     private @Nullable Path folder;
 
     @Option(
@@ -46,8 +43,7 @@ final class FollowOptions {
     @Option(
             names = "--metrics",
             paramLabel = "[HOST]:PORT",
-            description = "With --follow: serves Prometheus metrics, such as the lag, here; without a host, on all"
-                    + " interfaces.")
+            description = "With --follow: serves Prometheus metrics here; without a host, on all interfaces.")
     private @Nullable String metrics;
 
     @Option(

@@ -130,10 +130,8 @@ public final class HistoryCommand {
 
     @Command(
             name = "show",
-            description = {
-                "Prints an earlier version of a subtree, with its data.",
-                "-o yaml or -o json prints a file for 'grove apply'; -o value prints the znode's data."
-            })
+            description = "Prints an earlier version of a subtree, with its data."
+                    + " -o yaml or -o json prints a file for 'grove apply'; -o value prints the znode's data.")
     static final class Show extends HistoryReaderCommand {
         @ArgGroup
         private @Nullable Point point;

@@ -35,11 +35,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "restore",
         description = {
-            "Restores an earlier version of a subtree while clients keep running. Without --yes, it only prints"
-                    + " what it would change: + created, ~ set, - deleted.",
-            "By default it creates the missing znodes with their data, ACLs and kinds. Versions and sequence"
-                    + " numbers continue. Anything it skips, such as ephemerals and quotas, is listed on standard"
-                    + " error.",
+            "Restores an earlier version of a subtree while clients keep running. Without --yes, it only prints what it"
+                    + " would change: + created, ~ set, - deleted.",
+            "By default it creates the missing znodes with their data, ACLs and kinds. Versions and sequence numbers"
+                    + " continue. Anything it skips, such as ephemerals and quotas, is listed on standard error.",
             "The writes are applied atomically, and are rejected if another client changes the same znodes"
                     + " concurrently. After an interruption, repeat the command to continue."
         })
@@ -56,10 +55,7 @@ final class RestoreCommand extends HistoryReaderCommand {
     @Option(names = "--in-parts", description = "Uses several commits if the changes are too large for one.")
     private boolean isInParts;
 
-    @Option(
-            names = "--to",
-            paramLabel = "PATH",
-            description = "Restores the subtree to this path instead of its original path.")
+    @Option(names = "--to", paramLabel = "PATH", description = "Restores the subtree to this path instead.")
     private @Nullable String to;
 
     @Option(names = "--other-ensemble", description = "Allows --from with the files of another ensemble.")

@@ -18,17 +18,16 @@ import picocli.CommandLine.Command;
         name = "elect",
         customSynopsis = "grove elect [OPTIONS] PATH -- COMMAND [ARGUMENTS]",
         description = {
-            "Runs a program while elected leader at PATH. If leadership is lost, the program is stopped as by"
-                    + " 'grove lock', and this command rejoins the election.",
-            "It exits once the program and all its child processes have exited. Signals are forwarded to the"
-                    + " program; after SIGINT, SIGQUIT or SIGTERM this command does not rejoin. The program gets the"
-                    + " variables GROVE_ELECTION_PATH and GROVE_FENCING_TOKEN. --wait limits the wait for the first"
-                    + " election."
+            "Runs a program while elected leader at PATH. If leadership is lost, the program is stopped as by 'grove"
+                    + " lock', and this command rejoins the election.",
+            "It exits once the program and all its child processes have exited. Signals are forwarded to the program;"
+                    + " after SIGINT, SIGQUIT or SIGTERM this command does not rejoin. The program gets the variables"
+                    + " GROVE_ELECTION_PATH and GROVE_FENCING_TOKEN. --wait limits the wait for the first election."
         },
         footer = {
             "",
-            "Exit codes: the program's; 76 not elected in time; 126 the program cannot be executed; 127 it does"
-                    + " not exist. Before the program starts, the usual codes also apply."
+            "Exit codes: the program's; 76 not elected in time; 126 the program cannot be executed; 127 it does not"
+                    + " exist. Before the program starts, the usual codes also apply."
         })
 public final class ElectCommand extends HoldingCommand {
     private boolean hasLed;

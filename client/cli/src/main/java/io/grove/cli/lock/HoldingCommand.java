@@ -60,15 +60,12 @@ abstract class HoldingCommand extends ConnectedCommand {
             names = "--grace",
             paramLabel = "TIME",
             description =
-                    "Sends the program SIGTERM this long before the session could expire; must be below two thirds"
-                            + " of the session timeout. Default: a fifth of the session timeout",
+                    "Sends the program SIGTERM this long before the session could expire; must be below two thirds of"
+                            + " the session timeout. Default: a fifth of the session timeout",
             converter = ConnectionOptions.Time.class)
     private @Nullable Duration grace;
 
-    @Option(
-            names = "--name",
-            paramLabel = "NAME",
-            description = "The name that other clients see. Default: user, host and process ID")
+    @Option(names = "--name", paramLabel = "NAME", description = "The name others see. Default: user, host and PID")
     private @Nullable String name;
 
     @Option(

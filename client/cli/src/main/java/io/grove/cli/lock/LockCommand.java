@@ -22,9 +22,8 @@ import picocli.CommandLine.Option;
         name = "lock",
         customSynopsis = "grove lock [OPTIONS] PATH -- COMMAND [ARGUMENTS]",
         description = {
-            "Runs a program while holding the lock at PATH. Signals are forwarded to the program, and this command"
-                    + " returns its exit code. The lock is held until all the program's child processes have exited,"
-                    + " too.",
+            "Runs a program while holding the lock at PATH. Signals are forwarded to the program."
+                    + " The lock is held until the program and all its child processes have exited.",
             "If the session may expire soon, for example after a network failure, the program gets SIGTERM, and is"
                     + " killed before another client can acquire the lock. It gets the variables GROVE_LOCK_PATH and"
                     + " GROVE_FENCING_TOKEN.",
@@ -32,9 +31,9 @@ import picocli.CommandLine.Option;
         },
         footer = {
             "",
-            "Exit codes: the program's; 75 the lock was lost; 76 it was not free in time, or --once-within skipped"
-                    + " the run; 126 the program cannot be executed; 127 it does not exist. Before the program"
-                    + " starts, the usual codes also apply."
+            "Exit codes: the program's; 75 the lock was lost; 76 it was not free in time, or --once-within skipped the"
+                    + " run; 126 the program cannot be executed; 127 it does not exist. Before the program starts, the"
+                    + " usual codes also apply."
         })
 public final class LockCommand extends HoldingCommand {
     @Option(names = "--try", description = "Exits with code 76 instead of waiting if the lock is held.")
@@ -43,10 +42,7 @@ public final class LockCommand extends HoldingCommand {
     @Option(names = "--shared", description = "Shares the lock with other clients that use --shared.")
     private boolean isShared;
 
-    @Option(
-            names = "--slots",
-            paramLabel = "N",
-            description = "Lets N clients hold the lock at once. All clients must use the same N.")
+    @Option(names = "--slots", paramLabel = "N", description = "Allows N holders at once. All must use the same N.")
     private @Nullable Integer slots;
 
     @Option(

@@ -16,8 +16,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "locks",
         description = {
-            "Lists lock holders, election leaders and waiting clients. They are listed in queue order, at and"
-                    + " below PATH.",
+            "Lists lock holders, leaders and waiting clients at and below PATH, in queue order.",
             "A lock can have several holders if client libraries ignore each other's znodes.",
             "Reads the whole subtree, and exits with code 1 if you may not read all of it.",
             "'grove sessions kill SESSION' takes a lock away from its holder."
@@ -64,8 +63,8 @@ public final class LocksCommand extends ReaderCommand {
         contenders.stream()
                 .filter(Contender::mayHold)
                 .forEach(contender -> output().remark(contender.znode()
-                        + " waits for a znode with another naming scheme; if its client uses an earlier Grove"
-                        + " release, it holds the lock, too"));
+                        + " waits for a znode with another naming scheme; if its client uses an earlier Grove release,"
+                        + " it holds the lock, too"));
     }
 
     /** Other programs may have written anything there. */

@@ -76,8 +76,8 @@ public final class PolicyWords {
         // The word "read" must not pass, and no letter is needed twice.
         if (!text.matches("[rwcda]{1,5}") || text.chars().distinct().count() < text.length()) {
             throw new IllegalArgumentException(
-                    "permissions are any of the letters r(ead), w(rite), c(reate), d(elete) and a(dmin), such as r"
-                            + " or rwcda");
+                    "permissions are any of the letters r(ead), w(rite), c(reate), d(elete) and a(dmin), such as r or"
+                            + " rwcda");
         }
         return text.chars()
                 .mapToObj(letter -> Permission.ofLetter((char) letter))

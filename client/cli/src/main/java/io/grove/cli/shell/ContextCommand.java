@@ -33,8 +33,8 @@ import picocli.CommandLine.Parameters;
         name = "context",
         description = {
             "Manages saved connections. A context names an ensemble's servers, certificates and credentials file.",
-            "--context NAME or GROVE_CONTEXT selects a context for one command. 'grove context use' sets the"
-                    + " default for your commands that have neither --servers nor a connection variable.",
+            "--context NAME or GROVE_CONTEXT selects a context for one command. 'grove context use' sets the default"
+                    + " for your commands that have neither --servers nor a connection variable.",
             "Contexts are stored in $XDG_CONFIG_HOME/grove/contexts.properties, by default below ~/.config."
         },
         subcommands = {
@@ -118,28 +118,19 @@ final class ContextCommand {
         @Option(names = "--tls-key", paramLabel = "FILE", description = "The client's private key.")
         private @Nullable Path key;
 
-        @Option(
-                names = "--tls-ca-password-file",
-                paramLabel = "FILE",
-                description = "A file with the trust store's password.")
+        @Option(names = "--tls-ca-password-file", paramLabel = "FILE", description = "The trust store's password.")
         private @Nullable Path authorityPassword;
 
-        @Option(names = "--tls-key-password-file", paramLabel = "FILE", description = "A file with the key's password.")
+        @Option(names = "--tls-key-password-file", paramLabel = "FILE", description = "The key's password.")
         private @Nullable Path keyPassword;
 
-        @Option(
-                names = "--auth-file",
-                paramLabel = "FILE",
-                description = "A file with your credentials, such as digest:user:password, one per line.")
+        @Option(names = "--auth-file", paramLabel = "FILE", description = "A file with credentials, one per line.")
         private @Nullable Path credentials;
 
         @Option(names = "--token-file", paramLabel = "FILE", description = "A file with your token.")
         private @Nullable Path tokenFile;
 
-        @Option(
-                names = "--token-command",
-                paramLabel = "COMMAND",
-                description = "A shell command that prints your token.")
+        @Option(names = "--token-command", paramLabel = "COMMAND", description = "A shell command that prints a token.")
         private @Nullable String tokenCommand;
 
         @Option(names = "--replace", description = "Replaces an existing context with this name.")

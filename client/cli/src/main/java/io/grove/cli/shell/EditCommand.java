@@ -32,11 +32,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "edit",
         description = {
-            "Edits a znode's data in $VISUAL or $EDITOR. The default editor is vi. The data is set when the editor"
-                    + " exits.",
+            "Edits a znode's data in $VISUAL, $EDITOR or vi. The data is set when the editor exits.",
             "The write is rejected if another client has changed the znode; your text is then kept in a file.",
-            "The variable is not passed to a shell. It is either a program name, which may contain spaces, or a"
-                    + " program with arguments, in which words with spaces are quoted."
+            "The variable is not passed to a shell. It is either a program name, which may contain spaces, or a program"
+                    + " with arguments, in which words with spaces are quoted."
         })
 public final class EditCommand extends ConnectedCommand {
     private static final int NAME_MAX = 60;

@@ -28,7 +28,7 @@ public final class TypedPasswords {
         } catch (IllegalArgumentException e) {
             throw text.contains("digest:")
                     ? new IllegalArgumentException(
-                            "an ACL is SCHEME:ID:PERMISSIONS, comma separated, such as digest:USER:HASH:rwcda,world:anyone:r")
+                            "an ACL is SCHEME:ID:PERMISSIONS,... such as digest:USER:HASH:rwcda,world:anyone:r")
                     : e;
         }
         list.entries().forEach(entry -> refuse(entry.identity()));

@@ -11,8 +11,6 @@ import picocli.CommandLine.Mixin;
 /** {@code grove acl}: the ACL of a znode. */
 @Command(
         name = "acl",
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND",
         description = {
             "Reads and sets access control lists (ACLs).",
             "An ACL is a comma-separated list of SCHEME:ID:PERMISSIONS. The permissions are r(ead), w(rite), c(reate"

@@ -19,7 +19,6 @@ import picocli.CommandLine.Parameters;
 /** {@code grove acl set}: replaces the ACL of a znode or of a subtree. */
 @Command(
         name = "set",
-        mixinStandardHelpOptions = true,
         description = {
             "Sets the ACL of a znode.",
             "It prints what auth expands to, and warns about unknown users. Example: grove acl set /app"

@@ -12,11 +12,7 @@ public final class AddCommand extends ClientCommand {
     @Parameters(index = "0", paramLabel = "PATH", description = "A znode with a whole number, or without data.")
     private String path = "";
 
-    @Parameters(
-            index = "1",
-            arity = "0..1",
-            paramLabel = "NUMBER",
-            description = "The number to add, which may be negative. Default: 1.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "NUMBER", description = "A signed number. Default: 1")
     private long delta = 1;
 
     @Override

@@ -36,8 +36,8 @@ import picocli.CommandLine.Parameters;
             "Copies a znode or subtree, also to or from files. The destination must not exist. ACLs, versions and"
                     + " sequence numbers are kept; omissions, such as ephemerals and quotas, are listed on standard"
                     + " error. After an interruption, repeat the command to continue.",
-            "file:NAME is a file (a znode with data) or a directory (a znode with children). Links are followed,"
-                    + " and a Kubernetes volume is read in one consistent version."
+            "file:NAME is a file (a znode with data) or a directory (a znode with children). Links are followed, and a"
+                    + " Kubernetes volume is read in one consistent version."
         })
 public final class CpCommand extends ClientCommand {
     private static final String FILE = "file:";

@@ -43,15 +43,10 @@ public final class DiffCommand extends ReaderCommand {
     @Parameters(index = "1", arity = "0..1", paramLabel = "OTHER", description = "The other znode. Default: PATH")
     private @Nullable String other;
 
-    @Option(
-            names = "--with-context",
-            paramLabel = "NAME",
-            description = "Looks for OTHER in the ensemble of this context.")
+    @Option(names = "--with-context", paramLabel = "NAME", description = "Reads OTHER from this context's ensemble.")
     private @Nullable String context;
 
-    @Option(
-            names = "--acls",
-            description = "Also compares ACLs. By default, different ACLs are only mentioned on standard error.")
+    @Option(names = "--acls", description = "Also compares ACLs. By default, different ACLs only cause a note.")
     private boolean withLists;
 
     @Override

@@ -5,6 +5,7 @@ import io.grove.cli.Output;
 import io.grove.cli.OutputFormat;
 import io.grove.cli.SafeText;
 import io.grove.cli.file.OwnerOnly;
+import io.grove.cli.file.UserPath;
 import io.grove.cli.program.Terminals;
 import io.grove.client.GroveReader;
 import io.grove.client.Znode;
@@ -35,10 +36,7 @@ public final class GetCommand extends ReaderCommand {
     @Option(names = "--raw", description = "The same as --output value.")
     private boolean isRaw;
 
-    @Option(
-            names = "--file",
-            paramLabel = "FILE",
-            description = "Writes the exact bytes to this file; - is the same as --raw.")
+    @Option(names = "--file", paramLabel = "FILE", description = "Writes the exact bytes to FILE; - means --raw.")
     private @Nullable Path file;
 
     @Override
@@ -93,7 +91,7 @@ public final class GetCommand extends ReaderCommand {
                 out.flush();
             }
         } catch (IOException e) {
-            throw wrongUsage("cannot write " + (to == null ? "the data" : to) + ": " + e.getMessage());
+            throw wrongUsage("cannot write " + (to == null ? "the data" : to) + ": " + UserPath.fault(e));
         }
     }
 }

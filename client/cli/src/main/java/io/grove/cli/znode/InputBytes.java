@@ -2,13 +2,13 @@ package io.grove.cli.znode;
 
 import io.grove.cli.ClientSource;
 import io.grove.cli.Output;
+import io.grove.cli.file.UserPath;
 import io.grove.cli.program.Terminals;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -70,8 +70,7 @@ public final class InputBytes {
             }
             return bytes;
         } catch (IOException e) {
-            String why = e instanceof NoSuchFileException ? "there is no such file" : String.valueOf(e.getMessage());
-            throw new ParameterException(command.commandLine(), "cannot read " + file + ": " + why, e);
+            throw new ParameterException(command.commandLine(), "cannot read " + file + ": " + UserPath.fault(e), e);
         }
     }
 }

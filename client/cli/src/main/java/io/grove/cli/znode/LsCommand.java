@@ -25,10 +25,7 @@ public final class LsCommand extends ReaderCommand {
             description = "Also prints their metadata.")
     private boolean isLong;
 
-    @Option(
-            names = "--filter",
-            paramLabel = "WHICH",
-            description = "all, persistent or ephemeral. Default: ${DEFAULT-VALUE}")
+    @Option(names = "--filter", paramLabel = "WHICH", description = "all (the default), persistent or ephemeral.")
     private ListOptions.Filter filter = ListOptions.Filter.ALL;
 
     @Option(names = "--reverse", description = "In reverse order.")

@@ -13,12 +13,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "mv",
         description = {
-            "Moves a subtree atomically. The destination must not exist. The move is rejected if another client"
-                    + " changes the subtree concurrently.",
-            "ACLs, versions and sequence numbers are kept. Below feature level 2, versions restart, and a parent"
-                    + " that must skip many sequence numbers appears before the rest.",
-            "Zxids and TTLs restart. Quotas and watches stay at the old path. After an interruption, repeat the"
-                    + " command to continue."
+            "Moves a subtree atomically. The destination must not exist. The move is rejected if another client changes"
+                    + " the subtree concurrently.",
+            "ACLs, versions and sequence numbers are kept. Below feature level 2, versions restart, and a parent that"
+                    + " must skip many sequence numbers appears before the rest.",
+            "Zxids and TTLs restart. Quotas and watches stay at the old path. If interrupted, repeat the command."
         })
 public final class MvCommand extends ClientCommand {
     @Parameters(index = "0", paramLabel = "FROM", description = "The znode.")

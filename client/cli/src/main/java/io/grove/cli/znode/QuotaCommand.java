@@ -78,11 +78,8 @@ public final class QuotaCommand {
     /** Lists quotas. */
     @Command(
             name = "ls",
-            description = {
-                "Prints all quotas at and below a path.",
-                "Reads the whole subtree, and exits with code 1 if you may not read all of it, because quotas may"
-                        + " be hidden."
-            })
+            description = "Prints all quotas at and below a path."
+                    + " Reads the whole subtree, and exits with code 1 if you may not read all of it.")
     static final class Ls extends ReaderCommand {
         @Parameters(index = "0", arity = "0..1", paramLabel = "PATH", description = "Default: ${DEFAULT-VALUE}")
         private String path = "/";
@@ -108,32 +105,21 @@ public final class QuotaCommand {
     }
 
     /** Sets a quota. */
-    @Command(
-            name = "set",
-            description = "Sets the quota of a path, which need not exist. Writes beyond a hard limit are rejected.")
+    @Command(name = "set", description = "Sets a path's quota. The path need not exist. Hard limits reject writes.")
     static final class Set extends ClientCommand {
         @Parameters(index = "0", paramLabel = "PATH", description = "The path.")
         private String path = "";
 
-        @Option(
-                names = "--count",
-                paramLabel = "N",
-                description = "Hard limit on znodes, including the subtree's root.")
+        @Option(names = "--count", paramLabel = "N", description = "Hard limit on znodes, including PATH itself.")
         private @Nullable Long hardCount;
 
         @Option(names = "--bytes", paramLabel = "N", description = "Hard limit on bytes of data.")
         private @Nullable Long hardBytes;
 
-        @Option(
-                names = "--soft-count",
-                paramLabel = "N",
-                description = "Soft limit on znodes; exceeding it is only reported.")
+        @Option(names = "--soft-count", paramLabel = "N", description = "Soft limit on znodes, which only warns.")
         private @Nullable Long softCount;
 
-        @Option(
-                names = "--soft-bytes",
-                paramLabel = "N",
-                description = "Soft limit on bytes of data; exceeding it is only reported.")
+        @Option(names = "--soft-bytes", paramLabel = "N", description = "Soft limit on data bytes, which only warns.")
         private @Nullable Long softBytes;
 
         @Override

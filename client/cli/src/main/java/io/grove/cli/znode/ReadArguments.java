@@ -18,16 +18,13 @@ final class ReadArguments {
     @Parameters(index = "0", paramLabel = "PATH", description = "The znode.")
     private String path = "";
 
-    @Option(
-            names = "--consistency",
-            paramLabel = "HOW",
-            description = "session, linearizable or stale. Default: ${DEFAULT-VALUE}")
+    @Option(names = "--consistency", paramLabel = "HOW", description = "session, linearizable (the default) or stale.")
     private Consistency consistency = Consistency.LINEARIZABLE;
 
     @Option(
             names = "--at-zxid",
             paramLabel = "ZXID",
-            description = "Reads the state at this zxid; fails with COMPACTED if it is no longer kept.")
+            description = "Reads the state at this zxid, if it is still kept.")
     private @Nullable Long atZxid;
 
     String path() {

@@ -32,9 +32,7 @@ public final class RmCommand extends ClientCommand {
             description = "Also deletes all descendants, atomically.")
     private boolean isRecursive;
 
-    @Option(
-            names = "--in-parts",
-            description = "With -r: uses several commits if the tree is too large for one, deleting its root last.")
+    @Option(names = "--in-parts", description = "With -r: deletes a large tree in several commits, its root last.")
     private boolean isInParts;
 
     @Override

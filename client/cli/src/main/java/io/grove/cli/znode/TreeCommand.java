@@ -21,8 +21,8 @@ import picocli.CommandLine.Option;
         name = "tree",
         description = {
             "Prints a subtree as a tree. It is read at one zxid.",
-            "With --output yaml or json, it prints a description for 'grove apply', with all data and all ACLs"
-                    + " that are not open. Omissions, such as ephemerals and quotas, are listed on standard error.",
+            "With --output yaml or json, it prints a description for 'grove apply', with all data and all ACLs that are"
+                    + " not open. Omissions, such as ephemerals and quotas, are listed on standard error.",
             "If you may not read everything, it exits with code 1 and prints no description."
         })
 public final class TreeCommand extends ReaderCommand {

@@ -32,10 +32,10 @@ import picocli.CommandLine.Parameters;
         description = {
             "Prints a znode's events as they happen, until Ctrl-C. The znode need not exist.",
             "If the session expires, the watch resumes after the last event in a new session.",
-            "With --exec, it runs a program for each event instead, one at a time and without a shell. The program"
-                    + " gets the variables GROVE_EVENT_TYPE, GROVE_EVENT_PATH and GROVE_EVENT_ZXID, and the znode's"
-                    + " data on standard input. GROVE_EVENT_DATA tells which data that is: event, current (read"
-                    + " later, because the event has none) or none (there is no znode)."
+            "With --exec, it runs a program for each event instead, one at a time and without a shell. The program gets"
+                    + " the variables GROVE_EVENT_TYPE, GROVE_EVENT_PATH and GROVE_EVENT_ZXID, and the znode's data on"
+                    + " standard input. GROVE_EVENT_DATA tells which data that is: event, current (read later, because"
+                    + " the event has none) or none (there is no znode)."
         })
 public final class WatchCommand extends ClientCommand {
     private static final long OUTPUT_CHECK_MS = 500;
@@ -68,10 +68,7 @@ public final class WatchCommand extends ClientCommand {
     @Option(names = "--count", paramLabel = "N", description = "Exits after N events.")
     private long count = Long.MAX_VALUE;
 
-    @Parameters(
-            index = "1..*",
-            paramLabel = "ARGUMENT",
-            description = "With --exec: arguments of the program, after --.")
+    @Parameters(index = "1..*", paramLabel = "ARGUMENT", description = "With --exec: its arguments, after --.")
     private List<String> arguments = List.of();
 
     @Mixin

@@ -5,6 +5,7 @@ import io.grove.cli.ConnectionOptions;
 import io.grove.cli.GroveCli;
 import io.grove.cli.Output;
 import io.grove.cli.StopSignal;
+import io.grove.cli.file.UserPath;
 import io.grove.cli.program.CannotStartException;
 import io.grove.cli.program.ChangeRunner;
 import io.grove.cli.program.CurrentZnodes;
@@ -17,8 +18,6 @@ import io.grove.client.GroveException;
 import io.grove.client.WatchEvent;
 import io.grove.client.WatchOptions;
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,10 +50,7 @@ final class WatchedProgram {
             converter = ConnectionOptions.Time.class)
     private @Nullable Duration settleMax;
 
-    @Option(
-            names = "--retries",
-            paramLabel = "N",
-            description = "With --exec: retries a failed run up to N times. Default: 0")
+    @Option(names = "--retries", paramLabel = "N", description = "With --exec: retries of a failed run. Default: 0")
     private int retries;
 
     @Option(
@@ -166,10 +162,7 @@ final class WatchedProgram {
             }
             return now;
         } catch (IOException e) {
-            String why = e instanceof NoSuchFileException
-                    ? "its directory does not exist"
-                    : e.getMessage() + (e instanceof AccessDeniedException ? ": permission denied" : "");
-            throw command.wrongUsage("cannot read or write " + resume + ": " + why);
+            throw command.wrongUsage("cannot read or write " + resume + ": " + UserPath.fault(e));
         }
     }
 

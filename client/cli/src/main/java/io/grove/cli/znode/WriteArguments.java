@@ -21,10 +21,7 @@ final class WriteArguments {
     @Parameters(index = "1", arity = "0..1", paramLabel = "DATA", description = "The data, as text.")
     private @Nullable String text;
 
-    @Option(
-            names = "--file",
-            paramLabel = "FILE",
-            description = "Reads the data from this file; - means standard input.")
+    @Option(names = "--file", paramLabel = "FILE", description = "Reads the data from FILE; - means standard input.")
     private @Nullable Path file;
 
     String path() {
@@ -33,7 +30,7 @@ final class WriteArguments {
 
     /** The data that replaces a znode's data. An unset shell variable or a pipe must not erase it silently. */
     byte[] replacement(Output output) {
-        byte[] bytes = bytes(output);
+        byte[] bytes = text == null && file == null ? null : bytes(output);
         if (bytes == null) {
             throw new ParameterException(
                     spec.commandLine(), "missing DATA; use '--file -' to store standard input, or '' to store no data");

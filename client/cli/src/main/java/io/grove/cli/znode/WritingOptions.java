@@ -11,8 +11,7 @@ public class WritingOptions {
     @Option(
             names = "--skip-max",
             paramLabel = "N",
-            description = "The most sequence numbers that parents may skip in total to continue their sequences."
-                    + " Default: 1000000")
+            description = "How many sequence numbers may be skipped to continue sequences. Default: 1000000")
     private long skipsMax = 1_000_000;
 
     /** For files. Only names hint at their sequence numbers, and may end with other numbers, so none is refused. */

@@ -125,6 +125,15 @@ class AdministrationTest {
     }
 
     @Test
+    void aWrongPortIsExplained() {
+        assertThat(Commands.at("127.0.0.1:" + ensemble.peerPort("m1"))
+                        .run("get", "/")
+                        .err())
+                .contains("client port")
+                .doesNotContain("Method not found");
+    }
+
+    @Test
     void auditSaysWhoDeletedIt() {
         ok("create", "-p", "/audited/x", "v1", "--auth=digest:ann:secret");
         ok("rm", "-r", "/audited", "--auth=digest:ben:secret");

@@ -27,9 +27,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "demo",
         description = {
-            "Demonstrates failover on this machine. Starts three members and several clients as separate"
-                    + " processes, kills the leader during writes, kills a lock holder, and checks Grove's"
-                    + " guarantees.",
+            "Demonstrates failover on this machine. Starts three members and several clients as separate processes,"
+                    + " kills the leader during writes, kills a lock holder, and checks Grove's guarantees.",
             "Takes less than a minute on an idle machine. If --output is not text, progress goes to standard error."
         },
         footer = {"", "Exit codes: 0 all checks passed; 1 a check failed (logs are kept); 2 usage error."})
@@ -43,10 +42,7 @@ public final class DemoCommand implements Callable<Integer> {
     @Option(names = "--require-python", description = "Fails if the Python worker cannot run.")
     private boolean requirePython;
 
-    @Option(
-            names = "--data",
-            paramLabel = "DIR",
-            description = "An empty directory for data and logs, which are kept. Default: a temporary directory")
+    @Option(names = "--data", paramLabel = "DIR", description = "Keeps the data and logs in this empty directory.")
     private @Nullable Path data;
 
     @Override

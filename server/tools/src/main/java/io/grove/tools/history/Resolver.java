@@ -74,8 +74,8 @@ final class Resolver {
     private static HistoryException doubt(Moment moment, String what) {
         return new HistoryException(
                 "the log's clock " + what + ", so the writes before " + moment
-                        + " cannot be distinguished from later writes: give a zxid instead, which 'grove history"
-                        + " list' shows",
+                        + " cannot be distinguished from later writes: give a zxid instead, which 'grove history list'"
+                        + " shows",
                 null);
     }
 }

@@ -3,6 +3,7 @@ package io.grove.tools.kubernetes;
 import io.grove.cli.GroveCli;
 import io.grove.cli.certs.CertsException;
 import io.grove.cli.certs.SharedCertificate;
+import io.grove.ratis.folder.FileFault;
 import io.grove.server.kubernetes.KubernetesApi;
 import io.grove.server.kubernetes.KubernetesException;
 import java.io.IOException;
@@ -61,7 +62,7 @@ public final class PodCertificateCommand implements Callable<Integer> {
         } catch (KubernetesException | CertsException e) {
             System.err.println("grove: " + e.getMessage());
         } catch (IOException e) {
-            System.err.println("grove: the files in " + folder + " cannot be used: " + e);
+            System.err.println("grove: the files in " + folder + " cannot be used: " + FileFault.text(e));
         }
         return GroveCli.REFUSED;
     }

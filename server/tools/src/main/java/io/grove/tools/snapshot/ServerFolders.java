@@ -6,6 +6,7 @@ import io.grove.cli.past.Histories;
 import io.grove.client.AuditOptions;
 import io.grove.client.AuditRecord;
 import io.grove.ratis.StoppedMember;
+import io.grove.ratis.folder.FileFault;
 import io.grove.ratis.folder.FolderRefusedException;
 import io.grove.replication.EnsembleId;
 import io.grove.snapshot.SnapshotWriter;
@@ -61,7 +62,8 @@ public final class ServerFolders implements DataFolders {
         try {
             return AuditFolder.read(folder, options, limit);
         } catch (IOException e) {
-            throw new RefusedException("UNREADABLE", "the records in " + folder + " cannot be read: " + e);
+            throw new RefusedException(
+                    "UNREADABLE", "the records in " + folder + " cannot be read: " + FileFault.text(e));
         }
     }
 }

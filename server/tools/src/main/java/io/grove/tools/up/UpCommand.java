@@ -33,8 +33,7 @@ import picocli.CommandLine.Option;
 /** {@code grove up}: runs three members as processes on this machine, until Ctrl-C. */
 @Command(
         name = "up",
-        description = "Runs a three-member ensemble on this machine. The members listen on loopback, and run until"
-                + " Ctrl-C or SIGTERM.",
+        description = "Runs three members on this machine, on loopback, until Ctrl-C or SIGTERM.",
         footer = {
             "",
             "Running 'grove up' again with the same directory restarts the same ensemble.",
@@ -49,7 +48,7 @@ public final class UpCommand implements Callable<Integer> {
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            description = "Directory for the data and logs of all members. Default: ${DEFAULT-VALUE}")
+            description = "Directory for data and logs. Default: ${DEFAULT-VALUE}")
     private Path data = Path.of("grove-data");
 
     @Option(
@@ -62,16 +61,10 @@ public final class UpCommand implements Callable<Integer> {
     @Option(names = "--members", paramLabel = "N", description = "1, 3 or 5 members. Default: ${DEFAULT-VALUE}")
     private int members = 3;
 
-    @Option(
-            names = "--set",
-            paramLabel = "KEY=VALUE",
-            description = "A setting for all members, such as tick=100ms. May be repeated.")
+    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "A setting for all members. May be repeated.")
     private Map<String, String> settings = new LinkedHashMap<>();
 
-    @Option(
-            names = "--secure",
-            description =
-                    "Adds certificates, a superuser and restrictive ACLs. The directory stays secured from then on.")
+    @Option(names = "--secure", description = "Permanently enables TLS, a superuser and restrictive ACLs.")
     private boolean secure;
 
     @Mixin
