@@ -101,7 +101,7 @@ class GroveCliTest {
         assertThat(run("set", "/app", "text", "--file", file.toString())).isEqualTo(2);
         assertThat(run("set", "/app", "--file", folder.resolve("none").toString()))
                 .isEqualTo(2);
-        assertThat(err()).startsWith("grove: can't read ").hasLineCount(1);
+        assertThat(err()).startsWith("grove: cannot read ").hasLineCount(1);
     }
 
     @Test
@@ -338,7 +338,7 @@ class GroveCliTest {
                 get /a -o text -o value       | "give [-o=FORMAT | --json] only once"
                 get /a -o xml                 | invalid --output: 'xml' is not one of TEXT, JSON, YAML, VALUE
                 sessions kill me              | invalid SESSION: 'me' is not a number
-            add /a one                    | invalid NUMBER: 'one' is not a whole number, or is too large
+                add /a one                    | invalid NUMBER: 'one' is not a whole number, or is too large
                 set /a two words              | unexpected argument 'words'; put a value that contains spaces in quotes
                 create /a b --version 3       | this command cannot check a version; 'grove --version' prints Grove's
                 """)

@@ -19,9 +19,9 @@ class ContextLinesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            current=prod;prod.server=a:1          | 2: 'prod.server' is no key
-            curent=prod;prod.servers=a:1          | 1: 'curent' is no key
-            [prod];servers=a:1                    | 1: '[prod]' is no key
+            current=prod;prod.server=a:1          | 2: 'prod.server' is not a valid key
+            curent=prod;prod.servers=a:1          | 1: 'curent' is not a valid key
+            [prod];servers=a:1                    | 1: '[prod]' is not a valid key
             current;prod.servers=a:1              | 1: 'current' has no '='
             current=prd;prod.servers=a:1          | 1: there is no context 'prd'
             current=Prod;prod.servers=a:1         | 1: there is no context 'Prod'

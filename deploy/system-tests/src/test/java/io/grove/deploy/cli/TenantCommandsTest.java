@@ -197,7 +197,7 @@ class TenantCommandsTest {
         refused(root.run(words("tenant add a.b")), 2, "1 to 40");
         refused(root.run(words("tenant add a --bytes 0")), 2, "'none'");
         refused(root.run(words("tenant add a --burst 5")), 2, "needs a limit on requests");
-        refused(root.run(words("tenant set outer")), 2, "neither");
+        refused(root.run(words("tenant set outer")), 2, "at least one");
         refused(root.run(words("tenant set nobody --bytes 1k")), 1, "NO_NODE");
         assertThat(admin.policy().join().version()).isEqualTo(version);
     }
