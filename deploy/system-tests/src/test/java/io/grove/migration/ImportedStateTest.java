@@ -81,7 +81,7 @@ final class ImportedStateTest {
         assertThat(limits.decisions())
                 .satisfiesExactly(
                         line -> assertThat(line)
-                                .contains("2049 names", "this length is 2048")
+                                .contains("2049 segments", "this length is 2048")
                                 .hasSizeLessThan(400),
                         line -> assertThat(line).contains("41 segments", "this length is 33"),
                         line -> assertThat(line).contains("U+0001"));

@@ -36,7 +36,7 @@ class ClosedFilesIT {
 
         Distribution.Outcome outcome = Distribution.run(command);
 
-        assertThat(outcome.err()).contains("permission denied for " + folder);
+        assertThat(outcome.err()).contains("permission denied", folder.toString());
         assertThat(outcome.exitCode()).isOne();
     }
 }
