@@ -10,8 +10,16 @@ import ch.qos.logback.classic.joran.JoranConfigurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
+import io.grove.server.testing.RepositoryFiles;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The logging configuration of members. */
 final class LogLinesTest {
@@ -26,6 +34,24 @@ final class LogLinesTest {
         String text = logged("event=a", new IllegalStateException("x\u202e\nINFO event=forged"));
 
         assertThat(text).containsOnlyOnce("IllegalStateException: x\\u202e\n\tINFO event=forged\n\tat ");
+    }
+
+    /** The errors of ServerMain are not events: they tell on standard error why a member exits. */
+    @ParameterizedTest
+    @ValueSource(strings = {"server", "ratis-statemachine"})
+    void everyLineNamesItsEvent(String module) throws Exception {
+        Pattern unnamed = Pattern.compile("LOG\\.(info|warn|error)\\(\\s*\"(?!event=).*");
+        List<String> calls = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(RepositoryFiles.root().resolve(module + "/src/main/java"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                unnamed.matcher(Files.readString(file))
+                        .results()
+                        .filter(call -> !(file.endsWith("ServerMain.java") && "error".equals(call.group(1))))
+                        .forEach(call -> calls.add(file.getFileName() + ": " + call.group()));
+            }
+        }
+
+        assertThat(calls).isEmpty();
     }
 
     private static String logged(String message, Throwable failure) throws Exception {

@@ -261,7 +261,7 @@ public final class Newcomer implements AutoCloseable {
                     "the data folders of all members are empty, and the settings do not let this one begin an ensemble:"
                             + " that needs bootstrap, and 1, 3 or 5 members");
         }
-        LOG.info("grove member {} begins an ensemble", self.id());
+        LOG.info("event=ensemble_bootstrap member={}: creating a new ensemble", self.id());
         foundersLevel = FirstStart.commonLevel(log.knownFeatureLevel(), answers);
         log.begin(begin.folders());
     }
@@ -274,7 +274,7 @@ public final class Newcomer implements AutoCloseable {
     private void join(Step.Join join) throws StartRefusedException {
         notice.set("waits to be added: grove members add " + self.peerAddress());
         log.join(join.introduction());
-        LOG.info("grove member {} {}", self.id(), notice.reason());
+        LOG.info("event=join_pending member={}: {}", self.id(), notice.reason());
     }
 
     /** This member works already, so that a stranger at an address of another one is no reason to end. */

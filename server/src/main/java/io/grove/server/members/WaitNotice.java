@@ -43,7 +43,7 @@ final class WaitNotice {
             lineMs = Math.min(lineMs, LINE_NEWS_MS);
         }
         if (TimeUnit.NANOSECONDS.toMillis(now - lineNanos) >= lineMs) {
-            LOG.warn("grove member {} waits, and does not vote: {}", self, waitsFor);
+            LOG.warn("event=member_waiting member={}: waiting, and not voting: {}", self, waitsFor);
             lineNanos = now;
             lineMs = Math.min(LINE_MAX_MS, 2 * lineMs);
         }
