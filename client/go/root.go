@@ -18,7 +18,7 @@ const aboveRoot = "(above the root) "
 
 var (
 	validRoot   = regexp.MustCompile(`^(/[ -.0-~\x{a0}-\x{d7ff}\x{f900}-\x{ffef}]+)+$`)
-	placeInPath = regexp.MustCompile(`^(?s)(.* at index )([0-9]+)$`)
+	placeInPath = regexp.MustCompile(`^(?s)(.* at place )([0-9]+)$`)
 )
 
 // root is that of a client, or empty. Only its methods know whole paths: they change requests, answers and events.

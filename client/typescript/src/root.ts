@@ -68,7 +68,7 @@ function relativeRefusal(root: string, { reason, message, metadata }: Refusal): 
   const anyPath = new RegExp(`(?<![^ '(])(?!(?<=')/')(?:${known.join("|")})[^ ',:;)]*`, "g");
   let sentence = message.replace(anyPath, (path) => relative(root, path));
   if (reason === ErrorReason.ERROR_REASON_BAD_ARGUMENTS && paths.length > 0) {
-    sentence = sentence.replace(/(?<= at index )\d+$/, (place) => String(Number(place) - root.length));
+    sentence = sentence.replace(/(?<= at place )\d+$/, (place) => String(Number(place) - root.length));
   }
   const facts = Object.entries(metadata).map(([name, value]) => [name, relative(root, value)]);
   return { message: sentence, metadata: Object.fromEntries(facts) };

@@ -75,7 +75,7 @@ def _remove_from_error(root: str, error: common_pb2.Error) -> None:
     any_path = rf"(?<![^ '(])(?!(?<=')/')(?:{known})[^ ',:;)]*"
     text = re.sub(any_path, lambda path: _relative(root, path[0]), error.message)
     if error.reason == common_pb2.ERROR_REASON_BAD_ARGUMENTS and paths:
-        text = re.sub(r"(?<= at index )[0-9]+\Z", lambda place: str(int(place[0]) - len(root)), text)
+        text = re.sub(r"(?<= at place )[0-9]+\Z", lambda place: str(int(place[0]) - len(root)), text)
     error.message = text
 
 

@@ -44,17 +44,17 @@ final class PathRules {
         char c = path.charAt(place);
         if (isForbidden(c)) {
             throw new IllegalArgumentException(String.format(
-                    "path has the forbidden character U+%04X at index %d", path.codePointAt(place), place));
+                    "path has the forbidden character U+%04X at place %d", path.codePointAt(place), place));
         }
     }
 
     private static void checkName(String path, int start, int end) {
         int length = end - start;
         if (length == 0) {
-            throw new IllegalArgumentException("path '" + path + "' has an empty name at index " + start);
+            throw new IllegalArgumentException("path '" + path + "' has an empty name at place " + start);
         }
         if (length <= 2 && path.charAt(start) == '.' && path.charAt(end - 1) == '.') {
-            throw new IllegalArgumentException("path '" + path + "' has a relative name at index " + start);
+            throw new IllegalArgumentException("path '" + path + "' has a relative name at place " + start);
         }
     }
 

@@ -130,7 +130,7 @@ final class LogCodecTest {
         assertRefused(
                 batch(operation(OperationEntry.newBuilder()
                         .setDelete(DeleteEntry.newBuilder().setPath("/a//b")))),
-                "bad path in DeleteEntry: path '/a//b' has an empty name at index 3");
+                "bad path in DeleteEntry: path '/a//b' has an empty name at place 3");
         assertRefused(
                 batch(EnvelopeEntry.newBuilder().setMove(MoveEntry.newBuilder().setStep(-1))),
                 "step -1 in MoveEntry is not positive");
