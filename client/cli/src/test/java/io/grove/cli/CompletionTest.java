@@ -65,6 +65,8 @@ class CompletionTest {
         assertThat(after("")).contains("ls", "completion").doesNotContain("complete");
         assertThat(after("sessions", "k")).containsExactly("kill");
         assertThat(after("get", "--st")).containsExactly("--stat");
+        assertThat(after("--servers", "a:1", "--json", "sessions", "-o", "yaml", "k"))
+                .containsExactly("kill");
         assertThat(after("get", "-o", "")).containsExactly("json", "text", "value", "yaml");
         assertThat(after("get", "--output=y")).containsExactly("--output=yaml");
         assertThat(after("get", "--context", "")).containsExactly("prod");
@@ -81,6 +83,9 @@ class CompletionTest {
         }
 
         assertThat(after("get", "/app")).containsExactly("/app", "/apple");
+        environment.remove("GROVE_SERVERS");
+        assertThat(after("--servers", members.addresses(), "get", "/appl")).containsExactly("/apple");
+        environment.put("GROVE_SERVERS", members.addresses());
         assertThat(after("get", "--stat", "/app/a")).containsExactly("/app/a b", "/app/a:c");
         assertThat(run("complete", "bash", "--", "grove get /app/a\\ ", "/app/a\\ ")
                         .lines())

@@ -117,7 +117,9 @@ public final class ClientCommands implements CommandTable {
 
     @Override
     public boolean isAboutOthers(Object command) {
-        return command == CommandLine.HelpCommand.class || command == CompleteCommand.class;
+        return command == CommandLine.HelpCommand.class
+                || command == CompleteCommand.class
+                || command == CompletionCommand.class;
     }
 
     /** Adds the commands of the shell. */

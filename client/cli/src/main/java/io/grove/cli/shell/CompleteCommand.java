@@ -11,8 +11,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code grove complete}: the scripts of {@code grove completion} run it at each Tab. It prints a candidate per line;
- * for bash as it has to stand on the line, for the others after a mark: {@code =} for a finished word, {@code +} else.
+ * {@code grove complete}: the scripts of {@code grove completion} run it for paths and contexts, and those of earlier
+ * releases at each Tab. It prints one candidate per line: quoted for bash, else after {@code =} (finished) or {@code +}.
  */
 @Command(name = "complete", hidden = true, description = "Used by the scripts of 'grove completion'.")
 final class CompleteCommand extends BaseCommand {

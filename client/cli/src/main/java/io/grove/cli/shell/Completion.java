@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
@@ -35,6 +36,7 @@ public final class Completion {
     private int positionals;
     private @Nullable OptionSpec open;
     private boolean isProgram;
+    private boolean isTable;
 
     /**
      * A word that fits.
@@ -63,7 +65,7 @@ public final class Completion {
             return matching(values(open), last, "");
         }
         if (last.startsWith("--") && equals > 0) {
-            OptionSpec option = command.getCommandSpec().findOption(last.substring(0, equals));
+            OptionSpec option = options().get(last.substring(0, equals));
             return option == null
                     ? List.of()
                     : matching(values(option), last.substring(equals + 1), last.substring(0, equals + 1));
@@ -74,6 +76,40 @@ public final class Completion {
         if (last.startsWith("/") && command.getCommand() instanceof ConnectedCommand) {
             return paths(last);
         }
+        return matching(positionalWords(), last, "");
+    }
+
+    /**
+     * The table for the scripts, as lines {@code 'COMMAND KEY:WORDS'}. The key is an option, a position, {@code -} for
+     * the option names, {@code =} for those with a value, or {@code /} for paths. The word {@code @} means: ask Grove.
+     */
+    String table() {
+        isTable = true;
+        StringBuilder rows = new StringBuilder(row("-", optionNames()));
+        List<String> withValue = new ArrayList<>();
+        options().forEach((name, option) -> {
+            if (option.arity().max() > 0) {
+                withValue.add(name);
+                rows.append(row(name, values(option)));
+            }
+        });
+        rows.append(row("=", withValue));
+        rows.append(row("/", command.getCommand() instanceof ConnectedCommand ? List.of("@") : List.of()));
+        for (positionals = 0; positionals < 10; positionals++) {
+            rows.append(row(String.valueOf(positionals), positionalWords()));
+        }
+        command.getSubcommands().values().forEach(below -> rows.append(new Completion(below, environment).table()));
+        return rows.toString();
+    }
+
+    /** Leaves out words that a shell would interpret. */
+    private String row(String key, List<String> words) {
+        String plain = String.join(
+                " ", words.stream().filter(word -> word.matches("[\\w@.-]+")).toList());
+        return plain.isEmpty() ? "" : "'" + command.getCommandSpec().qualifiedName() + " " + key + ":" + plain + "'\n";
+    }
+
+    private List<String> positionalWords() {
         List<String> fitting = new ArrayList<>();
         if (positionals == 0) {
             command.getSubcommands().forEach((name, below) -> {
@@ -87,7 +123,7 @@ public final class Completion {
                 fitting.addAll(values(parameter));
             }
         }
-        return matching(fitting, last, "");
+        return fitting;
     }
 
     private void follow(String word) {
@@ -98,7 +134,7 @@ public final class Completion {
         } else if (word.equals("--")) {
             isProgram = true;
         } else if (word.startsWith("-") && word.length() > 1) {
-            OptionSpec option = command.getCommandSpec().findOption(equals > 0 ? word.substring(0, equals) : word);
+            OptionSpec option = options().get(equals > 0 ? word.substring(0, equals) : word);
             if (option != null && option.arity().max() > 0) {
                 if (equals > 0) {
                     remember(option, word.substring(equals + 1));
@@ -121,8 +157,19 @@ public final class Completion {
         }
     }
 
+    /** By name. Connection and output options, which are all that {@code whoami} has, may precede a subcommand. */
+    private Map<String, OptionSpec> options() {
+        Map<String, OptionSpec> options = new TreeMap<>(command.getCommandSpec().optionsMap());
+        CommandLine common = command.getCommandSpec().root().subcommands().get("whoami");
+        if (common != null && !command.getSubcommands().isEmpty()) {
+            common.getCommandSpec().optionsMap().forEach(options::putIfAbsent);
+        }
+        return options;
+    }
+
     private List<String> optionNames() {
-        return command.getCommandSpec().options().stream()
+        return options().values().stream()
+                .distinct()
                 .filter(option -> !option.hidden())
                 .map(OptionSpec::longestName)
                 .toList();
@@ -136,7 +183,9 @@ public final class Completion {
         boolean isContext = argument instanceof OptionSpec option
                 ? CONTEXT_OPTIONS.contains(option.longestName())
                 : command.getCommandSpec().qualifiedName().matches(".*context (use|remove)");
-        if (isContext) {
+        if (isContext && isTable) {
+            values.add("@");
+        } else if (isContext) {
             try {
                 values.addAll(ContextFile.of(environment).read().all().keySet());
             } catch (ContextException e) {

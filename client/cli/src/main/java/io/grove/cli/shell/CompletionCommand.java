@@ -1,21 +1,23 @@
 package io.grove.cli.shell;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.grove.cli.BaseCommand;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code grove completion}: prints what a shell needs to complete the words of {@code grove}. */
+/** {@code grove completion}: prints the tab completion script for a shell. */
 @Command(
         name = "completion",
         mixinStandardHelpOptions = true,
         description = {
-            "Prints a script that lets a shell complete commands, options, contexts and the paths of znodes.",
-            "bash: add  source <(grove completion bash)  to ~/.bashrc.",
-            "zsh: the same with zsh in ~/.zshrc, after compinit.",
+            "Prints the tab completion script for a shell. Save it again after an upgrade.",
+            "bash: grove completion bash > ~/.grove.bash, and source it in ~/.bashrc",
+            "zsh: grove completion zsh > ~/.grove.zsh, and source it after compinit",
             "fish: grove completion fish > ~/.config/fish/completions/grove.fish"
         })
 public final class CompletionCommand extends BaseCommand {
@@ -34,9 +36,12 @@ public final class CompletionCommand extends BaseCommand {
         String name = "completion/grove." + shell.name().toLowerCase(Locale.ROOT);
         try (InputStream script = CompletionCommand.class.getResourceAsStream(name)) {
             if (script == null) {
-                throw new IOException("the program lacks its file " + name);
+                throw new IOException("the installation lacks the file " + name);
             }
-            spec().commandLine().getOut().print(new String(script.readAllBytes(), StandardCharsets.UTF_8));
+            String table = new Completion(spec().root().commandLine(), Map.of()).table();
+            spec().commandLine()
+                    .getOut()
+                    .print(new String(script.readAllBytes(), UTF_8).replaceFirst(" *# TABLE\n", table));
             spec().commandLine().getOut().flush();
         }
         return 0;
