@@ -68,6 +68,17 @@ public record MemberAddress(String host, int port) {
         return addresses;
     }
 
+    /** Written out, because a record's generated methods take a tenth of a short command's time to set up. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof MemberAddress address && host.equals(address.host) && port == address.port;
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * host.hashCode() + port;
+    }
+
     @Override
     public String toString() {
         return host.indexOf(':') >= 0 ? "[" + host + "]:" + port : host + ":" + port;

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
@@ -46,7 +47,7 @@ public final class ConnectionOptions {
             description = "The members to connect to. A root (chroot) may follow, as in a:4101,b:4101/billing; znode"
                     + " paths are then relative to it. Default: $GROVE_SERVERS, or " + DEFAULT_SERVERS,
             converter = Servers.class)
-    private @Nullable ClientConfig servers;
+    private @Nullable Supplier<ClientConfig> servers;
 
     @Option(
             names = "--context",
@@ -218,13 +219,13 @@ public final class ConnectionOptions {
     }
 
     private ClientConfig named() {
-        ClientConfig wanted = orVariable(servers, "GROVE_SERVERS", ClientConfig::of);
+        ClientConfig wanted = orVariable(servers == null ? null : servers.get(), "GROVE_SERVERS", ClientConfig::of);
         return wanted == null ? ClientConfig.of(DEFAULT_SERVERS) : wanted;
     }
 
     /** Whether a flag, a variable or a context names the members. */
     public boolean hasServers() {
-        return orVariable(servers, "GROVE_SERVERS", ClientConfig::of) != null;
+        return servers != null || orVariable(null, "GROVE_SERVERS", ClientConfig::of) != null;
     }
 
     /** Time limit of one operation. */
@@ -350,10 +351,12 @@ public final class ConnectionOptions {
     }
 
     /** A list of addresses with its root, held in one value so that the option is not repeatable. */
-    public static final class Servers implements ITypeConverter<ClientConfig> {
+    public static final class Servers implements ITypeConverter<Supplier<ClientConfig>> {
         @Override
-        public ClientConfig convert(String value) {
-            return Texts.parsed(value, ClientConfig::of);
+        public Supplier<ClientConfig> convert(String value) {
+            ClientConfig config = Texts.parsed(value, ClientConfig::of);
+            // picocli calls toString on every value, which for this record takes a fifth of a short command's time.
+            return () -> config;
         }
     }
 

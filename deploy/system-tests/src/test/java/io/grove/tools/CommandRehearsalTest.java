@@ -2,14 +2,18 @@ package io.grove.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A command that failed in the rehearsal would leave classes out that it needs when it succeeds. */
 @Timeout(60)
 class CommandRehearsalTest {
     @Test
-    void everyCommandSucceeds() throws Exception {
-        assertThat(CommandRehearsal.run()).isNotEmpty().containsOnly(0);
+    void everyCommandSucceeds(@TempDir Path directory) throws Exception {
+        assertThat(CommandRehearsal.run(directory.resolve("certs").toString()))
+                .isNotEmpty()
+                .containsOnly(0);
     }
 }

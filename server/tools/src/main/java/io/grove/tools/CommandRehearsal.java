@@ -1,11 +1,15 @@
 package io.grove.tools;
 
 import io.grove.cli.StandardOutput;
+import io.grove.client.ClientTls;
+import io.grove.client.internal.transport.Channels;
 import io.grove.tools.rehearsal.RehearsalMember;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import javax.net.ServerSocketFactory;
 
 /**
  * Runs client commands once. The launcher does so in a Java VM that records the loaded classes, with which the VMs of
@@ -26,24 +30,40 @@ public final class CommandRehearsal {
 
     private CommandRehearsal() {}
 
-    /** Runs the commands and ends the process. */
+    /** Runs the commands and exits. The argument names a new directory for certificates. */
     public static void main(String[] arguments) throws IOException {
         Locale.setDefault(Locale.ROOT);
         StandardOutput.install();
-        run();
+        run(arguments[0]);
         System.exit(0);
     }
 
     /** Runs the commands; returns their exit codes. */
-    static List<Integer> run() throws IOException {
+    static List<Integer> run(String certs) throws IOException {
         List<Integer> exitCodes = new ArrayList<>();
-        try (RehearsalMember member = new RehearsalMember()) {
+        exitCodes.add(execute(List.of("certs", "init"), "--members=m1=localhost", "--folder=" + certs));
+        var tls =
+                new ClientTls(Path.of(certs, "ca.crt"), Path.of(certs, "m1.crt"), Path.of(certs, "m1.key"), null, null);
+        try (RehearsalMember plain = new RehearsalMember(ServerSocketFactory.getDefault());
+                RehearsalMember secure = new RehearsalMember(new Channels(tls).serverSockets())) {
             for (List<String> command : COMMANDS) {
-                List<String> call = new ArrayList<>(command);
-                call.add("--servers=" + member.address());
-                exitCodes.add(GroveMain.commandLineFor(call).execute(call.toArray(String[]::new)));
+                exitCodes.add(execute(command, "--servers=" + plain.address()));
+            }
+            for (List<String> command : List.of(List.of("set", "/a", "a"), List.of("count", "/"))) {
+                exitCodes.add(execute(
+                        command,
+                        "--servers=" + secure.address(),
+                        "--tls-ca=" + tls.trust(),
+                        "--tls-cert=" + tls.certificate(),
+                        "--tls-key=" + tls.key()));
             }
         }
         return exitCodes;
+    }
+
+    private static int execute(List<String> command, String... options) {
+        List<String> call = new ArrayList<>(command);
+        call.addAll(List.of(options));
+        return GroveMain.commandLineFor(call).execute(call.toArray(String[]::new));
     }
 }

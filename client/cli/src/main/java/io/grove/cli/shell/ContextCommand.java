@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -107,7 +108,7 @@ final class ContextCommand {
                 description = "The members. A root may follow, as in a:4101,b:4101/billing.",
                 converter = ConnectionOptions.Servers.class)
         @SuppressWarnings("NullAway.Init") // The option is required.
-        private ClientConfig servers;
+        private Supplier<ClientConfig> servers;
 
         @Option(names = "--tls-ca", paramLabel = "FILE", description = "The CA of the members' certificates.")
         private @Nullable Path authority;
@@ -147,10 +148,12 @@ final class ContextCommand {
                     Context.SERVERS,
                     String.join(
                                     ",",
-                                    servers.members().stream()
+                                    servers.get().members().stream()
                                             .map(MemberAddress::toString)
                                             .toList())
-                            + (servers.root().isNone() ? "" : servers.root().path()));
+                            + (servers.get().root().isNone()
+                                    ? ""
+                                    : servers.get().root().path()));
             put(values, Context.TLS_CA, authority);
             put(values, Context.TLS_CERT, certificate);
             put(values, Context.TLS_KEY, key);

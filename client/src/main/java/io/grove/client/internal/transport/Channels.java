@@ -12,6 +12,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.grpc.netty.InternalNettyChannelBuilder;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.netty.handler.ssl.JdkSslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import javax.net.ServerSocketFactory;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -80,6 +82,11 @@ public final class Channels {
     /** The same for the stream of a session, which the client itself opens again. gRPC would prepare for that, too. */
     public ManagedChannel forStreamTo(MemberAddress member) {
         return open(MemberTarget.connectionTo(member, addresses).disableRetry());
+    }
+
+    /** The other end of such connections, for the rehearsal of commands. */
+    public ServerSocketFactory serverSockets() {
+        return ((JdkSslContext) Objects.requireNonNull(present())).context().getServerSocketFactory();
     }
 
     private ManagedChannel open(NettyChannelBuilder builder) {

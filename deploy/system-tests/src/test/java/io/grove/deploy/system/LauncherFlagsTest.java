@@ -40,7 +40,7 @@ class LauncherFlagsTest {
         useJava("17.0.15");
         Path java = Files.writeString(home.resolve("java/bin/java"), """
                 #!/bin/sh
-                case "$*" in *Rehearsal) env > "$0.env" ;; esac
+                case "$*" in *Rehearsal\\ *) env > "$0.env" ;; esac
                 echo "GROVE_HEAP=$GROVE_HEAP"
                 for flag; do
                   case "$flag" in -XX:DumpLoadedClassList=* | -XX:SharedArchiveFile=*) touch "${flag#*=}" ;; esac
@@ -185,6 +185,14 @@ class LauncherFlagsTest {
         return flags(variables, command).stream()
                 .filter(line -> line.startsWith("-Xmx") || line.startsWith("grove:"))
                 .toList();
+    }
+
+    @Test
+    void singleWritesLeaveOutTheLibrariesOfTheServer() throws Exception {
+        Files.writeString(home.resolve("lib/ratis-server.jar"), "");
+
+        assertThat(flags(Map.of(), "set", "/a", "1")).noneMatch(flag -> flag.contains("ratis-server.jar"));
+        assertThat(flags(Map.of(), "history", "log")).anyMatch(flag -> flag.contains("ratis-server.jar"));
     }
 
     @Test

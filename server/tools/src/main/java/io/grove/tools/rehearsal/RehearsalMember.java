@@ -11,6 +11,8 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
+import javax.net.ServerSocketFactory;
+import javax.net.ssl.SSLSocket;
 
 /**
  * Answers the rehearsal of client commands as a member would: each call with JSON with the same znode, and over gRPC
@@ -45,10 +47,11 @@ public final class RehearsalMember implements AutoCloseable {
 
     private static final int RESULT = 12;
 
-    private final ServerSocket port = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    private final ServerSocket port;
 
-    /** Begins to answer. */
-    public RehearsalMember() throws IOException {
+    /** Begins to answer, in plain text or with TLS. */
+    public RehearsalMember(ServerSocketFactory sockets) throws IOException {
+        port = sockets.createServerSocket(0, 50, InetAddress.getLoopbackAddress());
         start(this::accept);
     }
 
@@ -76,6 +79,10 @@ public final class RehearsalMember implements AutoCloseable {
 
     private static void serve(Socket client) {
         try (client) {
+            if (client instanceof SSLSocket tls) {
+                tls.setWantClientAuth(true);
+                tls.setHandshakeApplicationProtocolSelector((socket, offered) -> "h2");
+            }
             DataInputStream in = new DataInputStream(client.getInputStream());
             DataOutputStream out = new DataOutputStream(client.getOutputStream());
             if (in.readByte() == 'P' && in.readByte() == 'R') {
