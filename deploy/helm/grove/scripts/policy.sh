@@ -10,9 +10,10 @@ while true; do
       continue
     fi
     code=0
-    grove apply --servers "$server" --timeout=1m --prune --file /tmp/policy.json || code=$?
-    # Exit code 3: no connection, no leader, or no answer in time.
-    ((code == 3)) || exit "$code"
+    output="$(grove apply --servers "$server" --timeout=1m --prune --file /tmp/policy.json 2>&1)" || code=$?
+    echo "$output"
+    # Exit code 3: no connection, no leader, or no answer in time. BAD_VERSION: the policy has changed meanwhile.
+    ((code == 3)) || [[ "$code $output" == 1*BAD_VERSION* ]] || exit "$code"
   done
   sleep 3
 done

@@ -59,6 +59,7 @@ public final class Credentials {
     private final CorePorts ports;
     private final long timeoutMs;
     private final boolean isRequired;
+    private final boolean closesAtBootstrap;
 
     Credentials(LocalState state, ReadGate gate, AdmissionController admission, GroveConfig config, CorePorts ports) {
         this.state = state;
@@ -68,6 +69,7 @@ public final class Credentials {
         passwords = new PasswordGuard(ports.authenticator(), ports.ticker());
         timeoutMs = config.get(Settings.REQUEST_TIMEOUT);
         isRequired = config.get(Settings.AUTHENTICATION_REQUIRED);
+        closesAtBootstrap = !config.get(Settings.BOOTSTRAP_CLOSED_PATH).isEmpty();
     }
 
     PasswordGuard passwords() {
@@ -194,8 +196,11 @@ public final class Credentials {
                 : ports.scheduler().schedule(() -> state.locked(step), Math.max(0, Math.min(leftMs, TIMER_MS_MAX)));
     }
 
-    /** {@link #REQUIRED} if the member requires authentication and the caller lacks it; otherwise null. */
+    /** Rejects everyone until the bootstrap path is closed, then strangers if authentication is required; else null. */
     public @Nullable Refusal refusalOfStranger(Caller caller) {
+        if (closesAtBootstrap && state.current().zxid() == 0) {
+            return Refusal.of(RefusalReason.NO_LEADER, "this member has not yet received the ensemble's access policy");
+        }
         return isRequired && isStranger(caller, state.current().access()) ? REQUIRED : null;
     }
 

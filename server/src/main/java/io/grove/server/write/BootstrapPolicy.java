@@ -20,9 +20,8 @@ record BootstrapPolicy(String closedPath) {
             return batch;
         }
         AccessEdit close = new AccessEdit.SetMode(new ZnodePath(closedPath), PathMode.CLOSED);
-        OptionalLong version = OptionalLong.of(state.access().version());
-        Stream<Command> first = Stream.of(
-                new Command.RaiseFeatureLevel(FeatureLevel.ACCESS), new Command.ChangeAccess(List.of(close), version));
+        Command change = new Command.ChangeAccess(List.of(close), OptionalLong.of(0));
+        Stream<Command> first = Stream.of(new Command.RaiseFeatureLevel(FeatureLevel.ACCESS), change);
         Stream<CommandEnvelope> all = Stream.concat(first.map(CommandEnvelope::ofEnsemble), batch.envelopes().stream());
         return new Batch(batch.timeMs(), all.toList());
     }

@@ -342,6 +342,13 @@ class PolicyLifeTest {
     }
 
     @Test
+    void nobodyIsAnAdministratorBeforeTheBootstrapPathIsClosed() throws Exception {
+        try (TestEnsemble alone = TestEnsemble.startOneOf(folder, 3, "--bootstrap.closed.path=/")) {
+            assertThat(new Visitor(alone, "").call("ListAuditRecords", "{}")).startsWith("NO_LEADER");
+        }
+    }
+
+    @Test
     void anExistingEnsembleIgnoresTheBootstrapPath() throws Exception {
         try (TestEnsemble member = TestEnsemble.start(folder, 1)) {
             member.awaitConfig();
