@@ -1,6 +1,7 @@
 package io.grove.cli.access;
 
 import io.grove.cli.BaseCommand;
+import io.grove.cli.ClientVariables;
 import io.grove.cli.GroveCli;
 import io.grove.cli.JsonLine;
 import io.grove.cli.Listing;
@@ -12,7 +13,6 @@ import io.grove.cli.certs.CertsException;
 import io.grove.cli.certs.EnsembleSetup;
 import io.grove.cli.certs.Holder;
 import io.grove.cli.certs.MemberNames;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
@@ -144,10 +144,7 @@ public final class CertsCommand {
     /** {@code init}: creates the CA and the first certificates, and on request the whole configuration. */
     @Command(
             name = "init",
-            description = {
-                "Creates a CA, a certificate for each member, and one for a first client.",
-                "With --cluster it writes the complete configuration of a secure ensemble, and prints the next steps."
-            })
+            description = "Creates a CA and certificates, and with --cluster the configuration of a secure ensemble.")
     static final class Init extends SigningStep {
         @Option(
                 names = "--members",
@@ -159,8 +156,7 @@ public final class CertsCommand {
         @Option(
                 names = "--cluster",
                 paramLabel = "NAME",
-                description = "The name of the ensemble. Also writes ID.properties for each member, the"
-                        + " administrator's certificate, and policy.yaml.")
+                description = "Names the ensemble, and also writes ID.properties, admin.crt and policy.yaml.")
         private @Nullable String cluster;
 
         @Override
@@ -168,53 +164,51 @@ public final class CertsCommand {
             int days = days();
             Map<String, Holder> holders = MemberNames.parse(members);
             CertificateFolder folder = folder();
-            EnsembleSetup setup = cluster == null ? null : EnsembleSetup.create(cluster, members);
-            addClient(holders, FIRST_CLIENT);
-            if (setup != null) {
-                addClient(holders, EnsembleSetup.ADMINISTRATOR);
-                setup.refuseExisting(folder);
+            EnsembleSetup setup = cluster == null ? null : EnsembleSetup.create(folder, cluster, members);
+            for (String client : setup == null ? List.of(FIRST_CLIENT) : List.of(FIRST_CLIENT, "admin")) {
+                if (holders.put(client, Holder.client(client)) != null) {
+                    throw wrongUsage("a member can't be named '" + client + "': a client certificate has that name");
+                }
             }
             folder.init();
             for (Map.Entry<String, Holder> holder : holders.entrySet()) {
                 folder.add(holder.getKey(), holder.getValue(), days);
             }
-            if (setup != null) {
-                setup.write(folder);
-            }
             print(folder.content());
-            (setup == null ? SetupAdvice.settings(folder, FIRST_CLIENT) : SetupAdvice.start(folder, setup))
-                    .lines()
-                    .forEach(output()::remark);
+            if (setup == null) {
+                advise(folder);
+            } else {
+                String directory = ClientVariables.quoted(folderPath().toString());
+                setup.write(folder, directory).lines().forEach(output()::remark);
+            }
         }
 
-        private void addClient(Map<String, Holder> holders, String name) throws CertsException {
-            if (holders.put(name, Holder.client(name)) != null) {
-                throw wrongUsage("a member can't be named '" + name + "': a client certificate has that name");
-            }
+        private void advise(CertificateFolder folder) {
+            output().remark("Each member needs ca.crt, its .crt and .key, and these settings (--cluster writes all):");
+            output().remark("  client.tls.certificate.file=NAME.crt");
+            output().remark("  client.tls.key.file=NAME.key");
+            output().remark("  client.tls.trust.file=ca.crt");
+            output().remark("  client.tls.client.auth=required");
+            output().remark("  peer.tls.mode=required");
+            output().remark("Commands on this machine connect with:");
+            ClientVariables.tls(folder, FIRST_CLIENT).forEach(line -> output().remark("  " + line));
         }
     }
 
     /** {@code add}: makes a certificate for a further member or client. */
     @Command(
             name = "add",
-            description = {
-                "Creates a certificate for a new member, or with --client for a client.",
-                "After 'grove certs init --cluster', a new member also gets NAME.properties, ready to join."
-            })
+            description =
+                    "Creates the certificate and settings of a new member, or with --client a client certificate.")
     static final class Add extends SigningStep {
-        @Parameters(
-                index = "0",
-                paramLabel = "NAME",
-                description = "The member id or the client's name; also names the files.")
+        @Parameters(index = "0", paramLabel = "NAME", description = "The member id, or the client's name.")
         private String name = "";
 
         @Option(
                 names = "--host",
                 split = ",",
                 paramLabel = "HOST",
-                description =
-                        "A host name or address of the member; may be repeated. The other members use the first one."
-                                + " Default: NAME")
+                description = "The member's hosts; other members use the first one. May be repeated. Default: NAME")
         private @Nullable List<String> hosts;
 
         @Option(names = "--client", description = "Creates a client certificate, with the identity x509:CN=NAME.")
@@ -227,15 +221,11 @@ public final class CertsCommand {
             }
             List<String> where = hosts == null ? List.of(name) : hosts;
             CertificateFolder folder = folder();
-            Holder holder = isClient ? Holder.client(name) : Holder.member(name, where);
-            Optional<EnsembleSetup> existing =
-                    isClient || !Files.isDirectory(folderPath()) ? Optional.empty() : EnsembleSetup.read(folder);
-            EnsembleSetup setup = existing.isPresent() ? existing.get().with(name, where.get(0)) : null;
-            folder.add(name, holder, days());
+            EnsembleSetup setup = isClient ? null : EnsembleSetup.join(folder, name, where.get(0));
+            folder.add(name, isClient ? Holder.client(name) : Holder.member(name, where), days());
             print(List.of(name), folder);
             if (setup != null) {
-                setup.writeSettings(folder, name, true);
-                SetupAdvice.join(setup, name).lines().forEach(output()::remark);
+                setup.write(folder, "").lines().forEach(output()::remark);
             }
         }
     }

@@ -55,14 +55,9 @@ public final class CertificateFolder {
         return folder.resolve(name + ".key");
     }
 
-    /** The file with the settings of the member of that name. */
-    public Path settings(String name) {
-        return folder.resolve(name + ".properties");
-    }
-
-    /** The file with the access policy. */
-    public Path policy() {
-        return folder.resolve("policy.yaml");
+    /** Any file in the folder. */
+    public Path file(String name) {
+        return folder.resolve(name);
     }
 
     /** What is in the folder. */
@@ -73,7 +68,8 @@ public final class CertificateFolder {
     /** Makes the folder, and an authority in it. */
     public void init() throws CertsException {
         String advice = "use 'grove certs add' for more certificates, or --folder for another directory";
-        refuseExisting(AUTHORITY, advice);
+        refuseExisting(certificate(AUTHORITY), advice);
+        refuseExisting(key(AUTHORITY), advice);
         if (Files.isDirectory(folder) && !CertificateFile.filesIn(folder).isEmpty()) {
             throw new CertsException(Reason.EXISTS, folder + " has certificates already: " + advice);
         }
@@ -87,21 +83,15 @@ public final class CertificateFolder {
 
     /** Makes a certificate and its key. */
     public void add(String name, Holder holder, int days) throws CertsException {
-        refuseExisting(
-                name, "'grove certs renew " + name + "' replaces it; to change its hosts, delete it and its key first");
+        String advice = "'grove certs renew " + name + "' replaces it; to change its hosts, delete it and its key";
+        refuseExisting(certificate(name), advice);
+        refuseExisting(key(name), advice);
         write(name, authority().issue(holder, clock.instant(), Duration.ofDays(days)));
     }
 
-    private void refuseExisting(String name, String advice) throws CertsException {
-        refuseExisting(List.of(certificate(name), key(name)), advice);
-    }
-
-    /** Fails with this advice if one of the files exists. */
-    public static void refuseExisting(List<Path> files, String advice) throws CertsException {
-        for (Path file : files) {
-            if (Files.exists(file)) {
-                throw new CertsException(Reason.EXISTS, file + " exists: " + advice);
-            }
+    static void refuseExisting(Path file, String advice) throws CertsException {
+        if (Files.exists(file)) {
+            throw new CertsException(Reason.EXISTS, file + " exists: " + advice);
         }
     }
 

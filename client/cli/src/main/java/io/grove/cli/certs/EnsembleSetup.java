@@ -3,55 +3,79 @@ package io.grove.cli.certs;
 import io.grove.cli.certs.CertsException.Reason;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.util.HexFormat;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.UUID;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The recommended configuration of an ensemble, as files beside its certificates: the settings of each member, and an
- * access policy that names the administrator.
+ * The recommended configuration of an ensemble: each member's settings, and a policy that names the administrator.
  *
  * @param cluster the name of the ensemble
- * @param addresses each member's host and three ports, by its id
+ * @param members the entries of the setting {@code members}
  * @param password protects the admin port; all members share it, so that one scrape job reaches them
+ * @param joins whether the last member joins the others, which run already
  */
-public record EnsembleSetup(String cluster, Map<String, String> addresses, String password) {
-    /** The name of the administrator's certificate, which the policy refers to. */
-    public static final String ADMINISTRATOR = "admin";
+public record EnsembleSetup(String cluster, List<String> members, String password, boolean joins) {
+    private static final String ID = "[\\w-]{1,63}";
 
-    private static final Pattern ID = Pattern.compile("[\\w-]{1,63}");
-    private static final Pattern ADDRESS = Pattern.compile("(\\[.*]|[\\w.-]+)(:[1-9]\\d*){3}");
-    private static final int PASSWORD_BYTES = 16;
-
-    /** Rejects what a member would reject at its start. */
-    private static EnsembleSetup checked(String cluster, Map<String, String> addresses, String password)
-            throws CertsException {
-        String rule = ": use 1 to 63 letters, digits, '-' and '_'";
-        require(ID.matcher(cluster).matches(), "'" + cluster + "' is not a valid cluster name" + rule);
-        for (Map.Entry<String, String> member : addresses.entrySet()) {
-            require(
-                    ID.matcher(member.getKey()).matches(),
-                    "'" + member.getKey() + "' is not a valid member id" + rule + ", such as m1, and give the host"
-                            + " separately");
-            require(
-                    ADDRESS.matcher(member.getValue()).matches(),
-                    "'" + member.getValue() + "' is not a member's address: give a host without wildcards, and either"
-                            + " no ports or all three");
+    /** The setup of a new ensemble. It rejects what a member would reject, and overwrites no file. */
+    public static EnsembleSetup create(CertificateFolder folder, String cluster, String list) throws CertsException {
+        require(cluster.matches(ID), "'" + cluster + "' is not a valid cluster name: use letters, digits, '-' and '_'");
+        String advice = "use 'grove certs add' for another member, or --folder for another ensemble";
+        CertificateFolder.refuseExisting(folder.file("policy.yaml"), advice);
+        List<String> members = new ArrayList<>();
+        for (String member : List.of(list.strip().split("\\s*,\\s*"))) {
+            require(!add(members, member), "two members have the same host and ports");
+            CertificateFolder.refuseExisting(settingsFile(folder, member), advice);
         }
-        require(Set.copyOf(addresses.values()).size() == addresses.size(), "two members have the same host and ports");
-        return new EnsembleSetup(cluster, addresses, password);
+        require(Set.of(1, 3, 5).contains(members.size()), "an ensemble starts with 1, 3 or 5 members");
+        return new EnsembleSetup(cluster, members, UUID.randomUUID().toString(), false);
+    }
+
+    /** The setup in a directory's settings files, with one more member; null if there are no such files. */
+    public static @Nullable EnsembleSetup join(CertificateFolder folder, String id, String host) throws CertsException {
+        List<String> members = new ArrayList<>();
+        Properties settings = new Properties();
+        for (String name : Files.exists(folder.file("")) ? folder.names() : List.<String>of()) {
+            try (InputStream in = Files.newInputStream(settingsFile(folder, name))) {
+                settings.load(in);
+            } catch (NoSuchFileException ofAClient) {
+                continue;
+            } catch (IOException | IllegalArgumentException e) {
+                throw new CertsException(Reason.UNUSABLE, name + ".properties can't be read: " + e.getMessage());
+            }
+            // Only a member's own file counts, because the other files may list an address that was corrected.
+            Stream.of(settings.getProperty("members", "").split("\\s*,\\s*"))
+                    .filter(entry -> entry.startsWith(name + "="))
+                    .forEach(members::add);
+        }
+        String cluster = settings.getProperty("cluster");
+        if (cluster == null) {
+            return null;
+        }
+        add(members, id + "=" + (host.matches("[^\\[]*:.*") ? "[" + host + "]" : host));
+        return new EnsembleSetup(cluster, members, settings.getProperty("admin.password", ""), true);
+    }
+
+    /** Adds {@code ID=HOST}, and returns whether it has replaced an earlier member at the same address. */
+    private static boolean add(List<String> members, String member) throws CertsException {
+        String entry = member.matches(".*:\\d+") ? member : member + ":4101:4102:4103";
+        require(
+                entry.matches(ID + "=(\\[.+]|[\\w.-]+)(:\\d+){3}"),
+                "'" + member + "' is not a valid member: give an id of letters, digits, '-' and '_', and a host without"
+                        + " wildcards, with no ports or all three; put an IPv6 address in brackets");
+        boolean replaces = members.removeIf(other -> other.endsWith(entry.substring(entry.indexOf('='))));
+        members.add(entry);
+        return replaces;
     }
 
     private static void require(boolean condition, String problem) throws CertsException {
@@ -60,99 +84,34 @@ public record EnsembleSetup(String cluster, Map<String, String> addresses, Strin
         }
     }
 
-    /** The setup of a new ensemble, with members as {@link MemberNames} reads them. */
-    public static EnsembleSetup create(String cluster, String members) throws CertsException {
-        Map<String, String> addresses = MemberNames.addresses(members);
-        require(
-                Set.of(1, 3, 5).contains(addresses.size()),
-                "an ensemble starts with 1, 3 or 5 members, not " + addresses.size());
-        byte[] random = new byte[PASSWORD_BYTES];
-        new SecureRandom().nextBytes(random);
-        return checked(cluster, addresses, HexFormat.of().formatHex(random));
+    private static Path settingsFile(CertificateFolder folder, String member) {
+        return folder.file(member.replaceFirst("=.*", "") + ".properties");
     }
 
-    /** The setup that a directory's settings files describe; empty if it has only certificates. */
-    public static Optional<EnsembleSetup> read(CertificateFolder folder) throws CertsException {
-        Map<String, String> addresses = new LinkedHashMap<>();
-        Properties settings = new Properties();
-        for (String name : folder.names()) {
-            if (Files.exists(folder.settings(name))) {
-                load(folder.settings(name), settings);
-                String address = MemberNames.addresses(settings.getProperty("members", name))
-                        .get(name);
-                if (address != null) {
-                    addresses.put(name, address);
-                }
-            }
+    /** Writes the new files, and returns the next steps, in which the directory has this name. */
+    public String write(CertificateFolder folder, String directory) throws CertsException {
+        List<String> fresh = joins ? List.of(members.get(members.size() - 1)) : members;
+        for (String member : fresh) {
+            String settings = fill("member.properties", member).replace("@JOIN@", String.valueOf(joins));
+            CertificateFolder.write(settingsFile(folder, member), settings, CertificateFolder.SECRET);
         }
-        return Optional.ofNullable(settings.getProperty("cluster"))
-                .map(name -> new EnsembleSetup(name, addresses, settings.getProperty("admin.password", "")));
-    }
-
-    private static void load(Path file, Properties settings) throws CertsException {
-        try (InputStream in = Files.newInputStream(file)) {
-            settings.load(in);
-        } catch (IOException | IllegalArgumentException e) {
-            throw new CertsException(Reason.UNUSABLE, file + " can't be read: " + e.getMessage());
+        if (!joins) {
+            CertificateFolder.write(folder.file("policy.yaml"), fill("policy.yaml", ""), CertificateFolder.PUBLIC);
         }
+        return fill(joins ? "join.txt" : "start.txt", fresh.get(0)).replace("@DIRECTORY@", directory);
     }
 
-    /** This setup with one more member, which takes the place of any earlier member at the same address. */
-    public EnsembleSetup with(String member, String host) throws CertsException {
-        Map<String, String> added = MemberNames.addresses(member + "=" + host);
-        Map<String, String> all = new LinkedHashMap<>(addresses);
-        all.values().removeAll(added.values());
-        all.putAll(added);
-        return checked(cluster, all, password);
-    }
-
-    /** Fails if {@link #write} would overwrite a file. */
-    public void refuseExisting(CertificateFolder folder) throws CertsException {
-        CertificateFolder.refuseExisting(
-                Stream.concat(addresses.keySet().stream().map(folder::settings), Stream.of(folder.policy()))
-                        .toList(),
-                "use 'grove certs add' for another member, or --folder for another ensemble");
-    }
-
-    /** Writes the files of a new ensemble. */
-    public void write(CertificateFolder folder) throws CertsException {
-        for (String member : addresses.keySet()) {
-            writeSettings(folder, member, false);
-        }
-        CertificateFolder.write(folder.policy(), template("policy.yaml"), CertificateFolder.PUBLIC);
-    }
-
-    /** Writes the settings of one member, for its owner only. */
-    public void writeSettings(CertificateFolder folder, String member, boolean joins) throws CertsException {
-        String members = addresses.entrySet().stream()
-                .map(entry -> entry.getKey() + "=" + entry.getValue())
-                .collect(Collectors.joining(","));
-        String text = template("member.properties")
-                .replace("@CLUSTER@", cluster)
-                .replace("@MEMBER@", member)
-                .replace("@MEMBERS@", members)
-                .replace("@JOIN@", String.valueOf(joins))
-                .replace("@PASSWORD@", password);
-        CertificateFolder.write(folder.settings(member), text, CertificateFolder.SECRET);
-    }
-
-    /** The client addresses of all members, as {@code --servers} takes them. */
-    public String servers() {
-        return addresses.values().stream()
-                .map(address -> address.replaceFirst("(:\\d+){2}$", ""))
-                .collect(Collectors.joining(","));
-    }
-
-    /** A member's host and peer port, as {@code members add} takes them. */
-    public String peerAddress(String member) {
-        return Objects.requireNonNull(addresses.get(member)).replaceFirst(":\\d+(:\\d+):\\d+$", "$1");
-    }
-
-    private static String template(String name) {
-        try (InputStream in = Objects.requireNonNull(EnsembleSetup.class.getResourceAsStream(name), name)) {
-            return new String(in.readAllBytes(), StandardCharsets.US_ASCII);
+    private String fill(String template, String member) throws CertsException {
+        try (InputStream in = Objects.requireNonNull(EnsembleSetup.class.getResourceAsStream(template))) {
+            return new String(in.readAllBytes(), StandardCharsets.US_ASCII)
+                    .replace("@CLUSTER@", cluster)
+                    .replace("@MEMBER@", member.replaceFirst("=.*", ""))
+                    .replace("@PEER@", member.replaceFirst(".*=(.*):\\d+(:\\d+):\\d+", "$1$2"))
+                    .replace("@MEMBERS@", String.join(",", members))
+                    .replace("@SERVERS@", String.join(",", members).replaceAll(ID + "=([^,]*)(:\\d+){2}", "$1"))
+                    .replace("@PASSWORD@", password);
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw new CertsException(Reason.UNUSABLE, "the template " + template + " can't be read: " + e.getMessage());
         }
     }
 }

@@ -84,7 +84,7 @@ class CertsCommandTest {
                 .as(err)
                 .isZero();
 
-        assertThat(err).contains("grove context add prod --use --servers 'h1:4101,[::2]:4101,h3:1'", "admin.key");
+        assertThat(err).contains("grove context add prod --use --servers h1:4101,[::2]:4101,h3:1", "admin.key");
         assertThat(settings("m2"))
                 .containsEntry("cluster", "prod")
                 .containsEntry("member", "m2")
@@ -123,7 +123,7 @@ class CertsCommandTest {
                         "m1=h1:4101:4102:4103,m3=h3:4101:4102:4103,m4=h4:4101:4102:4103,m5=h2:4101:4102:4103")
                 .containsEntry("admin.password", settings("m1").get("admin.password"));
         assertThat(folder.resolve("billing.properties")).doesNotExist();
-        assertFails(1, "not a valid member id", "add", "h6.example");
+        assertFails(1, "not a valid member", "add", "h6.example");
         assertThat(folder.resolve("h6.example.crt")).doesNotExist();
     }
 
@@ -131,8 +131,8 @@ class CertsCommandTest {
     void aConfigurationThatNoMemberAcceptsIsRejectedBeforeAnyFileIsWritten() throws Exception {
         folder = temporary.resolve("prod");
         assertFails(1, "not a valid cluster name", "init", "--cluster=my prod", "--members=m1=h1");
-        assertFails(1, "not a valid member id", "init", "--cluster=prod", "--members=h1.example");
-        assertFails(1, "1, 3 or 5", "init", "--cluster=prod", "--members=h1,h2");
+        assertFails(1, "not a valid member", "init", "--cluster=prod", "--members=h1.example");
+        assertFails(1, "1, 3 or 5", "init", "--cluster=prod", "--members=m1=h1,m2=h2");
         assertFails(1, "all three", "init", "--cluster=prod", "--members=m1=h1:4101");
         assertFails(1, "wildcards", "init", "--cluster=prod", "--members=m1=*.example");
         assertFails(1, "same host and ports", "init", "--cluster=prod", "--members=m1=h,m2=h,m3=h3");
