@@ -240,7 +240,7 @@ class EmptyFoldersTest {
             putCopyBack(ensemble, "m3");
 
             ensemble.startMember("m3");
-            awaitReason(ensemble, "m3", "its data folder is an old copy, but the ensemble has data");
+            awaitReason(ensemble, "m3", "its data directory is an old copy, but the ensemble has data");
             ensemble.stopMember("m3");
             ensemble.startMember("m3", "--replace.lost.members=true");
 
@@ -262,7 +262,7 @@ class EmptyFoldersTest {
             putCopyBack(ensemble, "m3");
 
             ensemble.startMember("m3");
-            awaitReason(ensemble, "m3", "its data folder is an old copy");
+            awaitReason(ensemble, "m3", "its data directory is an old copy");
             ensemble.stopMember("m1");
             ensemble.startMember("m2");
             awaitReason(ensemble, "m3", "has no leader now");

@@ -145,7 +145,7 @@ class IdentityTest {
 
             ensemble.startMember("m1");
 
-            awaitReason(ensemble, "m1", "its data folder is an old copy");
+            awaitReason(ensemble, "m1", "its data directory is an old copy");
         }
     }
 

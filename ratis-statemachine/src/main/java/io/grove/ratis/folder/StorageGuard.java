@@ -68,7 +68,7 @@ public final class StorageGuard implements AutoCloseable {
             guard.close();
             throw new StartRefusedException(
                     Reason.NOT_WRITABLE,
-                    "data folder " + folder + " cannot be read and written: " + FileFault.text(e),
+                    "data directory " + folder + " cannot be read and written: " + FileFault.text(e),
                     e);
         }
     }
@@ -146,7 +146,7 @@ public final class StorageGuard implements AutoCloseable {
         if (marker().state() != State.WAITING) {
             throw new StartRefusedException(
                     Reason.NOT_INITIALISED,
-                    "data folder " + folder + " is of a member that has not been added yet: it can only join");
+                    "data directory " + folder + " belongs to a member that has not been added yet: it can only join");
         }
         initial = new Membership(-1, false, settings.members(), List.of());
         MemberMarker begun = new MemberMarker(
@@ -191,8 +191,8 @@ public final class StorageGuard implements AutoCloseable {
                 && !marker().backup().equals(restore.identity())) {
             throw new StartRefusedException(
                     Reason.NOT_EMPTY,
-                    "data folder " + folder + " holds data that does not come from backup " + restore.file()
-                            + ": a backup is restored into empty folders only");
+                    "data directory " + folder + " holds data that does not come from backup " + restore.file()
+                            + ": a restore needs an empty directory");
         }
     }
 
@@ -219,7 +219,19 @@ public final class StorageGuard implements AutoCloseable {
         standing.assume(MemberMarker.read(folder)
                 .orElseThrow(() -> new StartRefusedException(
                         Reason.UNUSABLE_DATA,
-                        "data folder " + folder + ": file " + MemberMarker.FILE + " is damaged, or of a newer Grove")));
+                        "file " + folder.resolve(MemberMarker.FILE) + " is damaged, or from a newer version")));
+        boolean isOurs = marker().cluster().equals(settings.cluster())
+                && marker().member().equals(settings.self().value());
+        // A folder that was never part of an ensemble has no owner yet, so corrected settings may name another one.
+        if (!isOurs
+                && (marker().state() == State.WAITING
+                        || (marker().state() == State.JOINING && !isNamedInConfiguration()))) {
+            DurableFiles.deleteTree(raftFolder());
+            MemberMemory.forget(folder);
+            Files.delete(folder.resolve(MemberMarker.FILE));
+            checkMarker();
+            return;
+        }
         requireOurs();
         if (marker().state() == State.WAITING) {
             // The members in the settings, or the backup, may be others than before.
@@ -234,7 +246,7 @@ public final class StorageGuard implements AutoCloseable {
             throw new StartRefusedException(
                     Reason.REMOVED,
                     "member '" + settings.self() + "' was removed from ensemble '" + settings.cluster()
-                            + "': to add it again, start it with an empty data folder");
+                            + "': to add it again, start it with an empty data directory");
         }
         if (marker().state() == State.OUTDATED || (marker().state() == State.JOINING && !isNamedInConfiguration())) {
             return;
@@ -244,7 +256,7 @@ public final class StorageGuard implements AutoCloseable {
         if (marker().state() == State.INITIALISED && !hasMeta) {
             throw new StartRefusedException(
                     Reason.UNUSABLE_DATA,
-                    "data folder " + folder + " was in use, but its log is gone: this member must not vote again");
+                    "data directory " + folder + " was in use, but its log is gone: this member must not vote again");
         }
     }
 
@@ -253,7 +265,7 @@ public final class StorageGuard implements AutoCloseable {
      */
     private boolean isNamedInConfiguration() throws IOException {
         boolean isNamed = StorageCheck.isNamed(
-                groupFolder().resolve("current"), RaftPeers.id(settings.self()), marker().listIndex());
+                groupFolder().resolve("current"), RaftPeers.id(new MemberId(marker().member())), marker().listIndex());
         if (isNamed) {
             standing.write(marker().admitted(Admissions.UNKNOWN));
         }
@@ -264,13 +276,13 @@ public final class StorageGuard implements AutoCloseable {
         if (!marker().cluster().equals(settings.cluster())) {
             throw new StartRefusedException(
                     Reason.OTHER_CLUSTER,
-                    "data folder " + folder + " belongs to ensemble '" + marker().cluster() + "', not to '"
+                    "data directory " + folder + " belongs to ensemble '" + marker().cluster() + "', not to '"
                             + settings.cluster() + "'");
         }
         if (!marker().member().equals(settings.self().value())) {
             throw new StartRefusedException(
                     Reason.OTHER_MEMBER,
-                    "data folder " + folder + " belongs to member '" + marker().member() + "', not to '"
+                    "data directory " + folder + " belongs to member '" + marker().member() + "', not to '"
                             + settings.self() + "'");
         }
     }
@@ -288,7 +300,7 @@ public final class StorageGuard implements AutoCloseable {
             throw new StartRefusedException(
                     Reason.OTHER_MEMBER,
                     "ensemble '" + settings.cluster() + "' has a member '" + self.id()
-                            + "' already, whose data is not in data folder " + folder
+                            + "' already, whose data is not in data directory " + folder
                             + ": remove it first, or join with another id");
         }
         HistoryFolder.clear(folder);
@@ -318,8 +330,8 @@ public final class StorageGuard implements AutoCloseable {
                 if (content.findAny().isPresent()) {
                     throw new StartRefusedException(
                             Reason.MARKER_MISSING,
-                            "data folder " + folder + " holds a log, but no file " + MemberMarker.FILE
-                                    + " that says whose");
+                            "data directory " + folder + " holds a log, but no file " + MemberMarker.FILE
+                                    + " that names its member");
                 }
             }
         }
@@ -330,8 +342,8 @@ public final class StorageGuard implements AutoCloseable {
         if (marker().state() == State.WAITING && !settings.storage().bootstrap()) {
             throw new StartRefusedException(
                     Reason.NOT_INITIALISED,
-                    "data folder " + folder + " was never initialised, and without bootstrap this member does not begin"
-                            + " an ensemble: is the right volume mounted?");
+                    "data directory " + folder + " was never initialised, and without bootstrap this member does not"
+                            + " start an ensemble: is the right volume mounted?");
         }
         begin(standing.folders());
     }

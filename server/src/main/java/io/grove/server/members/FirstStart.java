@@ -39,7 +39,7 @@ final class FirstStart {
      */
     record Self(Member member, UUID groupId, Map<MemberId, Long> folders, boolean isFounder, boolean isOutdated) {
         private String folder() {
-            return isOutdated ? "its data folder is an old copy" : "its data folder is empty";
+            return isOutdated ? "its data directory is an old copy" : "its data directory is empty";
         }
 
         boolean isIn(Map<MemberId, Long> others) {
@@ -104,7 +104,7 @@ final class FirstStart {
                 .toList();
         if (!missing.isEmpty()) {
             String what = self.isOutdated()
-                    ? "its data folder is an old copy, and no member with data answers: "
+                    ? "its data directory is an old copy, and no member with data answers: "
                     : "an ensemble begins when all members answer: ";
             return new Step.Wait(what + String.join(", ", missing), self.groupId());
         }
@@ -138,7 +138,7 @@ final class FirstStart {
         }
         return other.groupId().equals(self.groupId())
                 ? Optional.empty()
-                : Optional.of(answer.name() + " has other members in its settings, or another backup to restore");
+                : Optional.of(answer.name() + " has other members in its settings, or a different restore.file");
     }
 
     /** Some members are part of an ensemble. */
@@ -151,7 +151,7 @@ final class FirstStart {
                 .count();
         if (groups.size() > 1 || ids > 1) {
             return new Step.Wait(
-                    "the members that answer are of " + Math.max(groups.size(), ids) + " ensembles: "
+                    "the members that answer are part of " + Math.max(groups.size(), ids) + " ensembles: "
                             + admitted.stream()
                                     .map(other -> other.identity().toString())
                                     .collect(Collectors.joining(", ")),
@@ -171,8 +171,7 @@ final class FirstStart {
         return newest(admitted.stream().filter(Description::leads))
                 .map(leader -> existing(self, leader))
                 .orElseGet(() -> new Step.Wait(
-                        self.folder() + ", and the ensemble that has data has no leader now to let it in",
-                        groups.get(0)));
+                        self.folder() + ", and the existing ensemble has no leader now to admit it", groups.get(0)));
     }
 
     /** The list is empty while the first member begins. Afterwards it says whether the founder was removed since. */

@@ -5,6 +5,9 @@ import java.util.concurrent.CompletableFuture;
 
 /** The port to other members. Thread-safe; does not block. */
 public interface MemberCalls {
+    /** How the message of a failure begins if TLS is its cause. */
+    String TLS_FAILED = "TLS failed with peer address ";
+
     /**
      * Asks the member at an address to describe itself.
      *

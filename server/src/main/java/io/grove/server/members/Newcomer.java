@@ -70,6 +70,9 @@ public final class Newcomer implements AutoCloseable {
 
     private long requestMs = REQUEST_FIRST_MS;
 
+    /** A clause that says why TLS failed in the last round of questions; empty if it did not. */
+    private String tlsFailure = "";
+
     private long begunNanos;
     private volatile int foundersLevel = FeatureLevel.FIRST;
 
@@ -174,8 +177,16 @@ public final class Newcomer implements AutoCloseable {
                 && !HostPort.parse(self.peerAddress()).isLoopback();
     }
 
-    /** Continues, after a restart, to request the vote that this member had before its folder was lost. */
-    public void resume() {
+    /** After a restart: rejects a join that cannot succeed, and requests a vote that was lost with the folder. */
+    public void resume() throws StartRefusedException {
+        boolean isSoleFounder = log.folders().keySet().equals(Set.of(self.id()));
+        int members = log.folder().lastMembers().size();
+        if (rules.entry() == Entry.JOIN && isSoleFounder && members <= 1) {
+            throw new StartRefusedException(
+                    Reason.NOT_EMPTY,
+                    "join=true, but the data directory holds a one-member ensemble from an earlier start without join:"
+                            + " empty the directory to join, or set join=false to keep its data");
+        }
         if (rules.returnsAlone() && log.folder().hadVote()) {
             settled.complete(null);
             asking.start();
@@ -225,7 +236,7 @@ public final class Newcomer implements AutoCloseable {
             boolean isAnswerOfNewMembers = learn(answers);
             if (step instanceof Step.Begin begin) {
                 if (listensFirst() && !hasListened()) {
-                    notice.set("its data folder is empty, and it listens for members that count on it");
+                    notice.set("its data directory is empty, and it waits in case an existing ensemble calls it");
                     pause(PAUSE_MIN_MS);
                 } else if (begin.equals(before)) {
                     begin(begin, answers);
@@ -258,8 +269,8 @@ public final class Newcomer implements AutoCloseable {
         if (isFirst && rules.entry() == Entry.WAIT) {
             throw new StartRefusedException(
                     Reason.NOT_INITIALISED,
-                    "the data folders of all members are empty, and the settings do not let this one begin an ensemble:"
-                            + " that needs bootstrap, and 1, 3 or 5 members");
+                    "all data directories are empty, and this member may not start a new ensemble:"
+                            + " that needs bootstrap=true, and 1, 3 or 5 members");
         }
         LOG.info("event=ensemble_bootstrap member={}: creating a new ensemble", self.id());
         foundersLevel = FirstStart.commonLevel(log.knownFeatureLevel(), answers);
@@ -330,6 +341,7 @@ public final class Newcomer implements AutoCloseable {
         Map<Member, CompletableFuture<Description>> questions = new LinkedHashMap<>();
         asked.values().forEach(member -> questions.put(member, calls.describe(member.peerAddress())));
         List<Answer> answers = new ArrayList<>();
+        tlsFailure = "";
         for (Map.Entry<Member, CompletableFuture<Description>> question : questions.entrySet()) {
             Description found = answer(question.getValue());
             // An old copy is discarded only for its own ensemble.
@@ -342,7 +354,7 @@ public final class Newcomer implements AutoCloseable {
         return answers;
     }
 
-    private static @Nullable Description answer(CompletableFuture<Description> question)
+    private @Nullable Description answer(CompletableFuture<Description> question)
             throws InterruptedException, StartRefusedException {
         try {
             return question.get();
@@ -351,6 +363,10 @@ public final class Newcomer implements AutoCloseable {
                     && refused.refusal().reason() == RefusalReason.BAD_ARGUMENTS) {
                 throw new StartRefusedException(
                         Reason.OTHER_CLUSTER, refused.refusal().message());
+            }
+            if (e.getCause() instanceof ChangeRefusedException refused
+                    && refused.refusal().message().startsWith(MemberCalls.TLS_FAILED)) {
+                tlsFailure = "; " + refused.refusal().message();
             }
             return null;
         }
@@ -384,14 +400,14 @@ public final class Newcomer implements AutoCloseable {
         } else if (rules.entry() == Entry.JOIN && waitedMs > JOIN_MS) {
             throw new StartRefusedException(
                     Reason.NO_ENSEMBLE,
-                    "this member is to join, but found no ensemble: " + step.reason()
-                            + "; members has to name this member and some that run");
+                    "join=true, but this member found no ensemble: " + step.reason()
+                            + (tlsFailure.isEmpty() ? "; the setting members must name a running member" : tlsFailure));
         }
         String reason = isKnown || noted().isEmpty()
                 ? step.reason()
-                : step.reason() + "; to begin a new ensemble without the members in file "
+                : step.reason() + "; to start a new ensemble without the members in file "
                         + log.folder().note().file() + ", delete it";
-        notice.report(reason, now);
+        notice.report(reason + tlsFailure, now);
         pause(Math.min(PAUSE_MAX_MS, Math.max(PAUSE_MIN_MS, waitedMs / PAUSE_SHARE)));
     }
 

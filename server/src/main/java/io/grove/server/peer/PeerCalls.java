@@ -32,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Calls to members, and to addresses whose owner is not known yet. A connection stays open only while it is used,
@@ -209,22 +210,23 @@ public final class PeerCalls implements MemberCalls, AutoCloseable {
 
     private static ChangeRefusedException refusal(String peerAddress, Throwable failure) {
         Status status = Status.fromThrowable(failure);
-        return status.getCode() == Status.Code.FAILED_PRECONDITION
-                ? new ChangeRefusedException(
-                        RefusalReason.BAD_ARGUMENTS, "rejected at " + peerAddress + ": " + status.getDescription())
-                : new ChangeRefusedException(
-                        RefusalReason.MEMBER_NOT_READY,
-                        "no member answers at peer address " + peerAddress + " (" + status.getCode() + "): "
-                                + problem(status));
+        if (status.getCode() == Status.Code.FAILED_PRECONDITION) {
+            return new ChangeRefusedException(
+                    RefusalReason.BAD_ARGUMENTS, "rejected at " + peerAddress + ": " + status.getDescription());
+        }
+        return new ChangeRefusedException(RefusalReason.MEMBER_NOT_READY, problem(peerAddress, status));
     }
 
-    private static String problem(Status status) {
+    private static String problem(String peerAddress, Status status) {
         Throwable cause = status.getCause();
-        if (cause != null && TlsFailure.isOne(cause)) {
-            return TlsFailure.reason(cause);
+        // Netty attaches the handshake's failure to a closed connection as a suppressed exception.
+        if (cause != null
+                && (TlsFailure.isOne(cause) || Stream.of(cause.getSuppressed()).anyMatch(TlsFailure::isOne))) {
+            return TLS_FAILED + peerAddress + ": " + TlsFailure.reason(cause);
         }
         return status.getCode() == Status.Code.PERMISSION_DENIED
-                ? String.valueOf(status.getDescription())
-                : "is it running, and was it started with join=true?";
+                ? TLS_FAILED + peerAddress + ": it requires TLS, so set peer.tls.mode=required on both members"
+                : "no member answers at peer address " + peerAddress + " (" + status.getCode()
+                        + "): is it running, and was it started with join=true?";
     }
 }

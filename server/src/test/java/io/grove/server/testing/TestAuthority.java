@@ -29,6 +29,14 @@ public final class TestAuthority {
         return issue(subject, Algorithm.ecp256);
     }
 
+    /** The same for this address alone. */
+    public X509Bundle issue(String subject, String address) throws Exception {
+        return new CertificateBuilder()
+                .subject(subject)
+                .addSanIpAddress(address)
+                .buildIssuedBy(authority);
+    }
+
     /** The same with another kind of key. */
     public X509Bundle issue(String subject, Algorithm algorithm) throws Exception {
         return new CertificateBuilder()
