@@ -1398,6 +1398,125 @@ func (x *ChangeAccessResponse) GetVersion() int64 {
 	return 0
 }
 
+// Replaces an ACL as an administrator.
+type ResetAclRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Path of the znode.
+	Path string `protobuf:"bytes,1,opt,name=path,proto3" json:"path,omitempty"`
+	// The new ACL.
+	Acl *Acl `protobuf:"bytes,2,opt,name=acl,proto3" json:"acl,omitempty"`
+	// When present: replace the ACL only if the znode has this `aversion`.
+	ExpectedAversion *int64 `protobuf:"varint,3,opt,name=expected_aversion,json=expectedAversion,proto3,oneof" json:"expected_aversion,omitempty"`
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
+}
+
+func (x *ResetAclRequest) Reset() {
+	*x = ResetAclRequest{}
+	mi := &file_grove_v1_access_proto_msgTypes[17]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ResetAclRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ResetAclRequest) ProtoMessage() {}
+
+func (x *ResetAclRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_grove_v1_access_proto_msgTypes[17]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ResetAclRequest.ProtoReflect.Descriptor instead.
+func (*ResetAclRequest) Descriptor() ([]byte, []int) {
+	return file_grove_v1_access_proto_rawDescGZIP(), []int{17}
+}
+
+func (x *ResetAclRequest) GetPath() string {
+	if x != nil {
+		return x.Path
+	}
+	return ""
+}
+
+func (x *ResetAclRequest) GetAcl() *Acl {
+	if x != nil {
+		return x.Acl
+	}
+	return nil
+}
+
+func (x *ResetAclRequest) GetExpectedAversion() int64 {
+	if x != nil && x.ExpectedAversion != nil {
+		return *x.ExpectedAversion
+	}
+	return 0
+}
+
+// The ACL is replaced.
+type ResetAclResponse struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Who answered.
+	Header *ResponseHeader `protobuf:"bytes,1,opt,name=header,proto3" json:"header,omitempty"`
+	// Metadata of the znode after the write.
+	Stat          *Stat `protobuf:"bytes,2,opt,name=stat,proto3" json:"stat,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ResetAclResponse) Reset() {
+	*x = ResetAclResponse{}
+	mi := &file_grove_v1_access_proto_msgTypes[18]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ResetAclResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ResetAclResponse) ProtoMessage() {}
+
+func (x *ResetAclResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_grove_v1_access_proto_msgTypes[18]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ResetAclResponse.ProtoReflect.Descriptor instead.
+func (*ResetAclResponse) Descriptor() ([]byte, []int) {
+	return file_grove_v1_access_proto_rawDescGZIP(), []int{18}
+}
+
+func (x *ResetAclResponse) GetHeader() *ResponseHeader {
+	if x != nil {
+		return x.Header
+	}
+	return nil
+}
+
+func (x *ResetAclResponse) GetStat() *Stat {
+	if x != nil {
+		return x.Stat
+	}
+	return nil
+}
+
 // A question about rights.
 type CheckAccessRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -1420,7 +1539,7 @@ type CheckAccessRequest struct {
 
 func (x *CheckAccessRequest) Reset() {
 	*x = CheckAccessRequest{}
-	mi := &file_grove_v1_access_proto_msgTypes[17]
+	mi := &file_grove_v1_access_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1432,7 +1551,7 @@ func (x *CheckAccessRequest) String() string {
 func (*CheckAccessRequest) ProtoMessage() {}
 
 func (x *CheckAccessRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_access_proto_msgTypes[17]
+	mi := &file_grove_v1_access_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1445,7 +1564,7 @@ func (x *CheckAccessRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CheckAccessRequest.ProtoReflect.Descriptor instead.
 func (*CheckAccessRequest) Descriptor() ([]byte, []int) {
-	return file_grove_v1_access_proto_rawDescGZIP(), []int{17}
+	return file_grove_v1_access_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *CheckAccessRequest) GetAction() isCheckAccessRequest_Action {
@@ -1527,7 +1646,7 @@ type CheckAccessResponse struct {
 
 func (x *CheckAccessResponse) Reset() {
 	*x = CheckAccessResponse{}
-	mi := &file_grove_v1_access_proto_msgTypes[18]
+	mi := &file_grove_v1_access_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1539,7 +1658,7 @@ func (x *CheckAccessResponse) String() string {
 func (*CheckAccessResponse) ProtoMessage() {}
 
 func (x *CheckAccessResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_access_proto_msgTypes[18]
+	mi := &file_grove_v1_access_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1552,7 +1671,7 @@ func (x *CheckAccessResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CheckAccessResponse.ProtoReflect.Descriptor instead.
 func (*CheckAccessResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_access_proto_rawDescGZIP(), []int{18}
+	return file_grove_v1_access_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *CheckAccessResponse) GetHeader() *ResponseHeader {
@@ -1587,7 +1706,7 @@ type ListTenantsRequest struct {
 
 func (x *ListTenantsRequest) Reset() {
 	*x = ListTenantsRequest{}
-	mi := &file_grove_v1_access_proto_msgTypes[19]
+	mi := &file_grove_v1_access_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1599,7 +1718,7 @@ func (x *ListTenantsRequest) String() string {
 func (*ListTenantsRequest) ProtoMessage() {}
 
 func (x *ListTenantsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_access_proto_msgTypes[19]
+	mi := &file_grove_v1_access_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1612,7 +1731,7 @@ func (x *ListTenantsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListTenantsRequest.ProtoReflect.Descriptor instead.
 func (*ListTenantsRequest) Descriptor() ([]byte, []int) {
-	return file_grove_v1_access_proto_rawDescGZIP(), []int{19}
+	return file_grove_v1_access_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *ListTenantsRequest) GetRead() *ReadOptions {
@@ -1635,7 +1754,7 @@ type ListTenantsResponse struct {
 
 func (x *ListTenantsResponse) Reset() {
 	*x = ListTenantsResponse{}
-	mi := &file_grove_v1_access_proto_msgTypes[20]
+	mi := &file_grove_v1_access_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1647,7 +1766,7 @@ func (x *ListTenantsResponse) String() string {
 func (*ListTenantsResponse) ProtoMessage() {}
 
 func (x *ListTenantsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_access_proto_msgTypes[20]
+	mi := &file_grove_v1_access_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1660,7 +1779,7 @@ func (x *ListTenantsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListTenantsResponse.ProtoReflect.Descriptor instead.
 func (*ListTenantsResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_access_proto_rawDescGZIP(), []int{20}
+	return file_grove_v1_access_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *ListTenantsResponse) GetHeader() *ResponseHeader {
@@ -1702,7 +1821,7 @@ type TenantUsage struct {
 
 func (x *TenantUsage) Reset() {
 	*x = TenantUsage{}
-	mi := &file_grove_v1_access_proto_msgTypes[21]
+	mi := &file_grove_v1_access_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1714,7 +1833,7 @@ func (x *TenantUsage) String() string {
 func (*TenantUsage) ProtoMessage() {}
 
 func (x *TenantUsage) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_access_proto_msgTypes[21]
+	mi := &file_grove_v1_access_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1727,7 +1846,7 @@ func (x *TenantUsage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TenantUsage.ProtoReflect.Descriptor instead.
 func (*TenantUsage) Descriptor() ([]byte, []int) {
-	return file_grove_v1_access_proto_rawDescGZIP(), []int{21}
+	return file_grove_v1_access_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *TenantUsage) GetTenant() *Tenant {
@@ -1875,7 +1994,15 @@ const file_grove_v1_access_proto_rawDesc = "" +
 	"\x06duties\x18\x02 \x03(\x0e2\x0e.grove.v1.DutyR\x06duties\"b\n" +
 	"\x14ChangeAccessResponse\x120\n" +
 	"\x06header\x18\x01 \x01(\v2\x18.grove.v1.ResponseHeaderR\x06header\x12\x18\n" +
-	"\aversion\x18\x02 \x01(\x03R\aversion\"\xef\x01\n" +
+	"\aversion\x18\x02 \x01(\x03R\aversion\"\x8e\x01\n" +
+	"\x0fResetAclRequest\x12\x12\n" +
+	"\x04path\x18\x01 \x01(\tR\x04path\x12\x1f\n" +
+	"\x03acl\x18\x02 \x01(\v2\r.grove.v1.AclR\x03acl\x120\n" +
+	"\x11expected_aversion\x18\x03 \x01(\x03H\x00R\x10expectedAversion\x88\x01\x01B\x14\n" +
+	"\x12_expected_aversion\"h\n" +
+	"\x10ResetAclResponse\x120\n" +
+	"\x06header\x18\x01 \x01(\v2\x18.grove.v1.ResponseHeaderR\x06header\x12\"\n" +
+	"\x04stat\x18\x02 \x01(\v2\x0e.grove.v1.StatR\x04stat\"\xef\x01\n" +
 	"\x12CheckAccessRequest\x126\n" +
 	"\n" +
 	"permission\x18\x01 \x01(\x0e2\x14.grove.v1.PermissionH\x00R\n" +
@@ -1918,10 +2045,11 @@ const file_grove_v1_access_proto_rawDesc = "" +
 	"\x15PATH_MODE_UNSPECIFIED\x10\x00\x12\x12\n" +
 	"\x0ePATH_MODE_OPEN\x10\x01\x12\x14\n" +
 	"\x10PATH_MODE_REPORT\x10\x02\x12\x14\n" +
-	"\x10PATH_MODE_CLOSED\x10\x032\xbc\x02\n" +
+	"\x10PATH_MODE_CLOSED\x10\x032\xff\x02\n" +
 	"\rAccessService\x12D\n" +
 	"\tGetAccess\x12\x1a.grove.v1.GetAccessRequest\x1a\x1b.grove.v1.GetAccessResponse\x12M\n" +
-	"\fChangeAccess\x12\x1d.grove.v1.ChangeAccessRequest\x1a\x1e.grove.v1.ChangeAccessResponse\x12J\n" +
+	"\fChangeAccess\x12\x1d.grove.v1.ChangeAccessRequest\x1a\x1e.grove.v1.ChangeAccessResponse\x12A\n" +
+	"\bResetAcl\x12\x19.grove.v1.ResetAclRequest\x1a\x1a.grove.v1.ResetAclResponse\x12J\n" +
 	"\vCheckAccess\x12\x1c.grove.v1.CheckAccessRequest\x1a\x1d.grove.v1.CheckAccessResponse\x12J\n" +
 	"\vListTenants\x12\x1c.grove.v1.ListTenantsRequest\x1a\x1d.grove.v1.ListTenantsResponseB \n" +
 	"\x0fio.grove.api.v1B\vAccessProtoP\x01b\x06proto3"
@@ -1939,7 +2067,7 @@ func file_grove_v1_access_proto_rawDescGZIP() []byte {
 }
 
 var file_grove_v1_access_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
-var file_grove_v1_access_proto_msgTypes = make([]protoimpl.MessageInfo, 22)
+var file_grove_v1_access_proto_msgTypes = make([]protoimpl.MessageInfo, 24)
 var file_grove_v1_access_proto_goTypes = []any{
 	(Duty)(0),                    // 0: grove.v1.Duty
 	(PathMode)(0),                // 1: grove.v1.PathMode
@@ -1960,26 +2088,30 @@ var file_grove_v1_access_proto_goTypes = []any{
 	(*Binding)(nil),              // 16: grove.v1.Binding
 	(*SetDuties)(nil),            // 17: grove.v1.SetDuties
 	(*ChangeAccessResponse)(nil), // 18: grove.v1.ChangeAccessResponse
-	(*CheckAccessRequest)(nil),   // 19: grove.v1.CheckAccessRequest
-	(*CheckAccessResponse)(nil),  // 20: grove.v1.CheckAccessResponse
-	(*ListTenantsRequest)(nil),   // 21: grove.v1.ListTenantsRequest
-	(*ListTenantsResponse)(nil),  // 22: grove.v1.ListTenantsResponse
-	(*TenantUsage)(nil),          // 23: grove.v1.TenantUsage
-	(*Identity)(nil),             // 24: grove.v1.Identity
-	(Permission)(0),              // 25: grove.v1.Permission
-	(*ReadOptions)(nil),          // 26: grove.v1.ReadOptions
-	(*ResponseHeader)(nil),       // 27: grove.v1.ResponseHeader
+	(*ResetAclRequest)(nil),      // 19: grove.v1.ResetAclRequest
+	(*ResetAclResponse)(nil),     // 20: grove.v1.ResetAclResponse
+	(*CheckAccessRequest)(nil),   // 21: grove.v1.CheckAccessRequest
+	(*CheckAccessResponse)(nil),  // 22: grove.v1.CheckAccessResponse
+	(*ListTenantsRequest)(nil),   // 23: grove.v1.ListTenantsRequest
+	(*ListTenantsResponse)(nil),  // 24: grove.v1.ListTenantsResponse
+	(*TenantUsage)(nil),          // 25: grove.v1.TenantUsage
+	(*Identity)(nil),             // 26: grove.v1.Identity
+	(Permission)(0),              // 27: grove.v1.Permission
+	(*ReadOptions)(nil),          // 28: grove.v1.ReadOptions
+	(*ResponseHeader)(nil),       // 29: grove.v1.ResponseHeader
+	(*Acl)(nil),                  // 30: grove.v1.Acl
+	(*Stat)(nil),                 // 31: grove.v1.Stat
 }
 var file_grove_v1_access_proto_depIdxs = []int32{
 	3,  // 0: grove.v1.User.secrets:type_name -> grove.v1.Secret
-	24, // 1: grove.v1.AccessRole.members:type_name -> grove.v1.Identity
+	26, // 1: grove.v1.AccessRole.members:type_name -> grove.v1.Identity
 	5,  // 2: grove.v1.AccessRole.grants:type_name -> grove.v1.Grant
 	0,  // 3: grove.v1.AccessRole.duties:type_name -> grove.v1.Duty
-	25, // 4: grove.v1.Grant.permissions:type_name -> grove.v1.Permission
+	27, // 4: grove.v1.Grant.permissions:type_name -> grove.v1.Permission
 	1,  // 5: grove.v1.ClosedPath.mode:type_name -> grove.v1.PathMode
 	8,  // 6: grove.v1.Tenant.limits:type_name -> grove.v1.TenantLimits
-	26, // 7: grove.v1.GetAccessRequest.read:type_name -> grove.v1.ReadOptions
-	27, // 8: grove.v1.GetAccessResponse.header:type_name -> grove.v1.ResponseHeader
+	28, // 7: grove.v1.GetAccessRequest.read:type_name -> grove.v1.ReadOptions
+	29, // 8: grove.v1.GetAccessResponse.header:type_name -> grove.v1.ResponseHeader
 	2,  // 9: grove.v1.GetAccessResponse.users:type_name -> grove.v1.User
 	4,  // 10: grove.v1.GetAccessResponse.roles:type_name -> grove.v1.AccessRole
 	6,  // 11: grove.v1.GetAccessResponse.closed_paths:type_name -> grove.v1.ClosedPath
@@ -1994,31 +2126,36 @@ var file_grove_v1_access_proto_depIdxs = []int32{
 	6,  // 20: grove.v1.AccessEdit.set_mode:type_name -> grove.v1.ClosedPath
 	7,  // 21: grove.v1.AccessEdit.set_tenant:type_name -> grove.v1.Tenant
 	5,  // 22: grove.v1.SetGrant.grant:type_name -> grove.v1.Grant
-	24, // 23: grove.v1.Binding.member:type_name -> grove.v1.Identity
+	26, // 23: grove.v1.Binding.member:type_name -> grove.v1.Identity
 	0,  // 24: grove.v1.SetDuties.duties:type_name -> grove.v1.Duty
-	27, // 25: grove.v1.ChangeAccessResponse.header:type_name -> grove.v1.ResponseHeader
-	25, // 26: grove.v1.CheckAccessRequest.permission:type_name -> grove.v1.Permission
-	0,  // 27: grove.v1.CheckAccessRequest.duty:type_name -> grove.v1.Duty
-	24, // 28: grove.v1.CheckAccessRequest.identities:type_name -> grove.v1.Identity
-	26, // 29: grove.v1.CheckAccessRequest.read:type_name -> grove.v1.ReadOptions
-	27, // 30: grove.v1.CheckAccessResponse.header:type_name -> grove.v1.ResponseHeader
-	26, // 31: grove.v1.ListTenantsRequest.read:type_name -> grove.v1.ReadOptions
-	27, // 32: grove.v1.ListTenantsResponse.header:type_name -> grove.v1.ResponseHeader
-	23, // 33: grove.v1.ListTenantsResponse.tenants:type_name -> grove.v1.TenantUsage
-	7,  // 34: grove.v1.TenantUsage.tenant:type_name -> grove.v1.Tenant
-	9,  // 35: grove.v1.AccessService.GetAccess:input_type -> grove.v1.GetAccessRequest
-	11, // 36: grove.v1.AccessService.ChangeAccess:input_type -> grove.v1.ChangeAccessRequest
-	19, // 37: grove.v1.AccessService.CheckAccess:input_type -> grove.v1.CheckAccessRequest
-	21, // 38: grove.v1.AccessService.ListTenants:input_type -> grove.v1.ListTenantsRequest
-	10, // 39: grove.v1.AccessService.GetAccess:output_type -> grove.v1.GetAccessResponse
-	18, // 40: grove.v1.AccessService.ChangeAccess:output_type -> grove.v1.ChangeAccessResponse
-	20, // 41: grove.v1.AccessService.CheckAccess:output_type -> grove.v1.CheckAccessResponse
-	22, // 42: grove.v1.AccessService.ListTenants:output_type -> grove.v1.ListTenantsResponse
-	39, // [39:43] is the sub-list for method output_type
-	35, // [35:39] is the sub-list for method input_type
-	35, // [35:35] is the sub-list for extension type_name
-	35, // [35:35] is the sub-list for extension extendee
-	0,  // [0:35] is the sub-list for field type_name
+	29, // 25: grove.v1.ChangeAccessResponse.header:type_name -> grove.v1.ResponseHeader
+	30, // 26: grove.v1.ResetAclRequest.acl:type_name -> grove.v1.Acl
+	29, // 27: grove.v1.ResetAclResponse.header:type_name -> grove.v1.ResponseHeader
+	31, // 28: grove.v1.ResetAclResponse.stat:type_name -> grove.v1.Stat
+	27, // 29: grove.v1.CheckAccessRequest.permission:type_name -> grove.v1.Permission
+	0,  // 30: grove.v1.CheckAccessRequest.duty:type_name -> grove.v1.Duty
+	26, // 31: grove.v1.CheckAccessRequest.identities:type_name -> grove.v1.Identity
+	28, // 32: grove.v1.CheckAccessRequest.read:type_name -> grove.v1.ReadOptions
+	29, // 33: grove.v1.CheckAccessResponse.header:type_name -> grove.v1.ResponseHeader
+	28, // 34: grove.v1.ListTenantsRequest.read:type_name -> grove.v1.ReadOptions
+	29, // 35: grove.v1.ListTenantsResponse.header:type_name -> grove.v1.ResponseHeader
+	25, // 36: grove.v1.ListTenantsResponse.tenants:type_name -> grove.v1.TenantUsage
+	7,  // 37: grove.v1.TenantUsage.tenant:type_name -> grove.v1.Tenant
+	9,  // 38: grove.v1.AccessService.GetAccess:input_type -> grove.v1.GetAccessRequest
+	11, // 39: grove.v1.AccessService.ChangeAccess:input_type -> grove.v1.ChangeAccessRequest
+	19, // 40: grove.v1.AccessService.ResetAcl:input_type -> grove.v1.ResetAclRequest
+	21, // 41: grove.v1.AccessService.CheckAccess:input_type -> grove.v1.CheckAccessRequest
+	23, // 42: grove.v1.AccessService.ListTenants:input_type -> grove.v1.ListTenantsRequest
+	10, // 43: grove.v1.AccessService.GetAccess:output_type -> grove.v1.GetAccessResponse
+	18, // 44: grove.v1.AccessService.ChangeAccess:output_type -> grove.v1.ChangeAccessResponse
+	20, // 45: grove.v1.AccessService.ResetAcl:output_type -> grove.v1.ResetAclResponse
+	22, // 46: grove.v1.AccessService.CheckAccess:output_type -> grove.v1.CheckAccessResponse
+	24, // 47: grove.v1.AccessService.ListTenants:output_type -> grove.v1.ListTenantsResponse
+	43, // [43:48] is the sub-list for method output_type
+	38, // [38:43] is the sub-list for method input_type
+	38, // [38:38] is the sub-list for extension type_name
+	38, // [38:38] is the sub-list for extension extendee
+	0,  // [0:38] is the sub-list for field type_name
 }
 
 func init() { file_grove_v1_access_proto_init() }
@@ -2043,18 +2180,19 @@ func file_grove_v1_access_proto_init() {
 		(*AccessEdit_SetTenant)(nil),
 		(*AccessEdit_RemoveTenant)(nil),
 	}
-	file_grove_v1_access_proto_msgTypes[17].OneofWrappers = []any{
+	file_grove_v1_access_proto_msgTypes[17].OneofWrappers = []any{}
+	file_grove_v1_access_proto_msgTypes[19].OneofWrappers = []any{
 		(*CheckAccessRequest_Permission)(nil),
 		(*CheckAccessRequest_Duty)(nil),
 	}
-	file_grove_v1_access_proto_msgTypes[18].OneofWrappers = []any{}
+	file_grove_v1_access_proto_msgTypes[20].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_grove_v1_access_proto_rawDesc), len(file_grove_v1_access_proto_rawDesc)),
 			NumEnums:      2,
-			NumMessages:   22,
+			NumMessages:   24,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

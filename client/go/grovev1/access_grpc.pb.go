@@ -22,6 +22,7 @@ const _ = grpc.SupportPackageIsVersion9
 const (
 	AccessService_GetAccess_FullMethodName    = "/grove.v1.AccessService/GetAccess"
 	AccessService_ChangeAccess_FullMethodName = "/grove.v1.AccessService/ChangeAccess"
+	AccessService_ResetAcl_FullMethodName     = "/grove.v1.AccessService/ResetAcl"
 	AccessService_CheckAccess_FullMethodName  = "/grove.v1.AccessService/CheckAccess"
 	AccessService_ListTenants_FullMethodName  = "/grove.v1.AccessService/ListTenants"
 )
@@ -42,6 +43,10 @@ type AccessServiceClient interface {
 	// TOO_LARGE; OVERLOADED for an owner; BAD_ARGUMENTS, also if the caller would no longer be an administrator, or if a
 	// path would be closed while everyone is one.
 	ChangeAccess(ctx context.Context, in *ChangeAccessRequest, opts ...grpc.CallOption) (*ChangeAccessResponse, error)
+	// Replaces the ACL of a znode, whatever its present ACL and the grants allow. For administrators, and only if an
+	// address alone does not make the caller one. The audit log records it as `reset_acl`. Errors: NO_AUTH, and those of
+	// `TreeService.SetAcl`.
+	ResetAcl(ctx context.Context, in *ResetAclRequest, opts ...grpc.CallOption) (*ResetAclResponse, error)
 	// Says whether an operation would be allowed, and why. A question about other identities needs the duty OBSERVE.
 	// Errors: BAD_ARGUMENTS, NO_AUTH.
 	CheckAccess(ctx context.Context, in *CheckAccessRequest, opts ...grpc.CallOption) (*CheckAccessResponse, error)
@@ -71,6 +76,16 @@ func (c *accessServiceClient) ChangeAccess(ctx context.Context, in *ChangeAccess
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(ChangeAccessResponse)
 	err := c.cc.Invoke(ctx, AccessService_ChangeAccess_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *accessServiceClient) ResetAcl(ctx context.Context, in *ResetAclRequest, opts ...grpc.CallOption) (*ResetAclResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(ResetAclResponse)
+	err := c.cc.Invoke(ctx, AccessService_ResetAcl_FullMethodName, in, out, cOpts...)
 	if err != nil {
 		return nil, err
 	}
@@ -113,6 +128,10 @@ type AccessServiceServer interface {
 	// TOO_LARGE; OVERLOADED for an owner; BAD_ARGUMENTS, also if the caller would no longer be an administrator, or if a
 	// path would be closed while everyone is one.
 	ChangeAccess(context.Context, *ChangeAccessRequest) (*ChangeAccessResponse, error)
+	// Replaces the ACL of a znode, whatever its present ACL and the grants allow. For administrators, and only if an
+	// address alone does not make the caller one. The audit log records it as `reset_acl`. Errors: NO_AUTH, and those of
+	// `TreeService.SetAcl`.
+	ResetAcl(context.Context, *ResetAclRequest) (*ResetAclResponse, error)
 	// Says whether an operation would be allowed, and why. A question about other identities needs the duty OBSERVE.
 	// Errors: BAD_ARGUMENTS, NO_AUTH.
 	CheckAccess(context.Context, *CheckAccessRequest) (*CheckAccessResponse, error)
@@ -133,6 +152,9 @@ func (UnimplementedAccessServiceServer) GetAccess(context.Context, *GetAccessReq
 }
 func (UnimplementedAccessServiceServer) ChangeAccess(context.Context, *ChangeAccessRequest) (*ChangeAccessResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method ChangeAccess not implemented")
+}
+func (UnimplementedAccessServiceServer) ResetAcl(context.Context, *ResetAclRequest) (*ResetAclResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method ResetAcl not implemented")
 }
 func (UnimplementedAccessServiceServer) CheckAccess(context.Context, *CheckAccessRequest) (*CheckAccessResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method CheckAccess not implemented")
@@ -197,6 +219,24 @@ func _AccessService_ChangeAccess_Handler(srv interface{}, ctx context.Context, d
 	return interceptor(ctx, in, info, handler)
 }
 
+func _AccessService_ResetAcl_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(ResetAclRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AccessServiceServer).ResetAcl(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: AccessService_ResetAcl_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AccessServiceServer).ResetAcl(ctx, req.(*ResetAclRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 func _AccessService_CheckAccess_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
 	in := new(CheckAccessRequest)
 	if err := dec(in); err != nil {
@@ -247,6 +287,10 @@ var AccessService_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "ChangeAccess",
 			Handler:    _AccessService_ChangeAccess_Handler,
+		},
+		{
+			MethodName: "ResetAcl",
+			Handler:    _AccessService_ResetAcl_Handler,
 		},
 		{
 			MethodName: "CheckAccess",

@@ -92,7 +92,9 @@ func (Role) EnumDescriptor() ([]byte, []int) {
 type GetStatusRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The zone of the caller, as in `Attach`, if it wants `zone_advice`.
-	Zone          string `protobuf:"bytes,1,opt,name=zone,proto3" json:"zone,omitempty"`
+	Zone string `protobuf:"bytes,1,opt,name=zone,proto3" json:"zone,omitempty"`
+	// Whether the caller wants `setup`.
+	Setup         bool `protobuf:"varint,2,opt,name=setup,proto3" json:"setup,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -132,6 +134,13 @@ func (x *GetStatusRequest) GetZone() string {
 		return x.Zone
 	}
 	return ""
+}
+
+func (x *GetStatusRequest) GetSetup() bool {
+	if x != nil {
+		return x.Setup
+	}
+	return false
 }
 
 // A member and its addresses, which are `host:port`.
@@ -1047,7 +1056,9 @@ type GetStatusResponse struct {
 	// How far back the past reaches that this member keeps. Not set before the first write, and by earlier versions.
 	History *HistoryReach `protobuf:"bytes,26,opt,name=history,proto3" json:"history,omitempty"`
 	// Set if the request names a zone. Not set by members of earlier versions.
-	ZoneAdvice    *ZoneAdvice `protobuf:"bytes,27,opt,name=zone_advice,json=zoneAdvice,proto3" json:"zone_advice,omitempty"`
+	ZoneAdvice *ZoneAdvice `protobuf:"bytes,27,opt,name=zone_advice,json=zoneAdvice,proto3" json:"zone_advice,omitempty"`
+	// Set if the request asks for it and the caller has the duty OBSERVE. Not set by members of earlier versions.
+	Setup         *MemberSetup `protobuf:"bytes,28,opt,name=setup,proto3" json:"setup,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1271,6 +1282,114 @@ func (x *GetStatusResponse) GetZoneAdvice() *ZoneAdvice {
 	return nil
 }
 
+func (x *GetStatusResponse) GetSetup() *MemberSetup {
+	if x != nil {
+		return x.Setup
+	}
+	return nil
+}
+
+// How a member is set up: the facts behind `grove doctor --production`.
+type MemberSetup struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The setting `authentication.required`.
+	AuthenticationRequired bool `protobuf:"varint,1,opt,name=authentication_required,json=authenticationRequired,proto3" json:"authentication_required,omitempty"`
+	// Identities that name no particular client, but have ADMIN on `/zookeeper` or a duty: `world:anyone`, networks,
+	// and the Kubernetes groups of all service accounts.
+	BroadAdministrators []string `protobuf:"bytes,2,rep,name=broad_administrators,json=broadAdministrators,proto3" json:"broad_administrators,omitempty"`
+	// The sum of all tenants' byte limits.
+	TenantBytes int64 `protobuf:"varint,3,opt,name=tenant_bytes,json=tenantBytes,proto3" json:"tenant_bytes,omitempty"`
+	// The maximum heap size.
+	HeapBytes int64 `protobuf:"varint,4,opt,name=heap_bytes,json=heapBytes,proto3" json:"heap_bytes,omitempty"`
+	// The size of the data directory's volume; 0 if it is unknown.
+	DiskBytes int64 `protobuf:"varint,5,opt,name=disk_bytes,json=diskBytes,proto3" json:"disk_bytes,omitempty"`
+	// The space that log, snapshots, history and audit records may take on that volume within their limits.
+	DiskNeededBytes int64 `protobuf:"varint,6,opt,name=disk_needed_bytes,json=diskNeededBytes,proto3" json:"disk_needed_bytes,omitempty"`
+	// Why this member's scheduled backups do not work; empty if they do, or if `backup.folder` is not set.
+	BackupProblem string `protobuf:"bytes,7,opt,name=backup_problem,json=backupProblem,proto3" json:"backup_problem,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *MemberSetup) Reset() {
+	*x = MemberSetup{}
+	mi := &file_grove_v1_cluster_proto_msgTypes[16]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MemberSetup) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MemberSetup) ProtoMessage() {}
+
+func (x *MemberSetup) ProtoReflect() protoreflect.Message {
+	mi := &file_grove_v1_cluster_proto_msgTypes[16]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MemberSetup.ProtoReflect.Descriptor instead.
+func (*MemberSetup) Descriptor() ([]byte, []int) {
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{16}
+}
+
+func (x *MemberSetup) GetAuthenticationRequired() bool {
+	if x != nil {
+		return x.AuthenticationRequired
+	}
+	return false
+}
+
+func (x *MemberSetup) GetBroadAdministrators() []string {
+	if x != nil {
+		return x.BroadAdministrators
+	}
+	return nil
+}
+
+func (x *MemberSetup) GetTenantBytes() int64 {
+	if x != nil {
+		return x.TenantBytes
+	}
+	return 0
+}
+
+func (x *MemberSetup) GetHeapBytes() int64 {
+	if x != nil {
+		return x.HeapBytes
+	}
+	return 0
+}
+
+func (x *MemberSetup) GetDiskBytes() int64 {
+	if x != nil {
+		return x.DiskBytes
+	}
+	return 0
+}
+
+func (x *MemberSetup) GetDiskNeededBytes() int64 {
+	if x != nil {
+		return x.DiskNeededBytes
+	}
+	return 0
+}
+
+func (x *MemberSetup) GetBackupProblem() string {
+	if x != nil {
+		return x.BackupProblem
+	}
+	return ""
+}
+
 // The oldest state from which a member's history has no gap.
 type HistoryReach struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -1286,7 +1405,7 @@ type HistoryReach struct {
 
 func (x *HistoryReach) Reset() {
 	*x = HistoryReach{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[16]
+	mi := &file_grove_v1_cluster_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1298,7 +1417,7 @@ func (x *HistoryReach) String() string {
 func (*HistoryReach) ProtoMessage() {}
 
 func (x *HistoryReach) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[16]
+	mi := &file_grove_v1_cluster_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1311,7 +1430,7 @@ func (x *HistoryReach) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HistoryReach.ProtoReflect.Descriptor instead.
 func (*HistoryReach) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{16}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *HistoryReach) GetZxid() int64 {
@@ -1368,7 +1487,7 @@ type Health struct {
 
 func (x *Health) Reset() {
 	*x = Health{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[17]
+	mi := &file_grove_v1_cluster_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1380,7 +1499,7 @@ func (x *Health) String() string {
 func (*Health) ProtoMessage() {}
 
 func (x *Health) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[17]
+	mi := &file_grove_v1_cluster_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1393,7 +1512,7 @@ func (x *Health) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Health.ProtoReflect.Descriptor instead.
 func (*Health) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{17}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Health) GetPeriod() *durationpb.Duration {
@@ -1491,7 +1610,7 @@ type GetLoadRequest struct {
 
 func (x *GetLoadRequest) Reset() {
 	*x = GetLoadRequest{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[18]
+	mi := &file_grove_v1_cluster_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1503,7 +1622,7 @@ func (x *GetLoadRequest) String() string {
 func (*GetLoadRequest) ProtoMessage() {}
 
 func (x *GetLoadRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[18]
+	mi := &file_grove_v1_cluster_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1516,7 +1635,7 @@ func (x *GetLoadRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetLoadRequest.ProtoReflect.Descriptor instead.
 func (*GetLoadRequest) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{18}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *GetLoadRequest) GetTenant() string {
@@ -1547,7 +1666,7 @@ type GetLoadResponse struct {
 
 func (x *GetLoadResponse) Reset() {
 	*x = GetLoadResponse{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[19]
+	mi := &file_grove_v1_cluster_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1559,7 +1678,7 @@ func (x *GetLoadResponse) String() string {
 func (*GetLoadResponse) ProtoMessage() {}
 
 func (x *GetLoadResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[19]
+	mi := &file_grove_v1_cluster_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1572,7 +1691,7 @@ func (x *GetLoadResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetLoadResponse.ProtoReflect.Descriptor instead.
 func (*GetLoadResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{19}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *GetLoadResponse) GetHeader() *ResponseHeader {
@@ -1642,7 +1761,7 @@ type LoadShare struct {
 
 func (x *LoadShare) Reset() {
 	*x = LoadShare{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[20]
+	mi := &file_grove_v1_cluster_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1654,7 +1773,7 @@ func (x *LoadShare) String() string {
 func (*LoadShare) ProtoMessage() {}
 
 func (x *LoadShare) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[20]
+	mi := &file_grove_v1_cluster_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1667,7 +1786,7 @@ func (x *LoadShare) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LoadShare.ProtoReflect.Descriptor instead.
 func (*LoadShare) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{20}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *LoadShare) GetName() string {
@@ -1758,7 +1877,7 @@ type ListAuditRecordsRequest struct {
 
 func (x *ListAuditRecordsRequest) Reset() {
 	*x = ListAuditRecordsRequest{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[21]
+	mi := &file_grove_v1_cluster_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1770,7 +1889,7 @@ func (x *ListAuditRecordsRequest) String() string {
 func (*ListAuditRecordsRequest) ProtoMessage() {}
 
 func (x *ListAuditRecordsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[21]
+	mi := &file_grove_v1_cluster_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1783,7 +1902,7 @@ func (x *ListAuditRecordsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListAuditRecordsRequest.ProtoReflect.Descriptor instead.
 func (*ListAuditRecordsRequest) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{21}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *ListAuditRecordsRequest) GetPath() string {
@@ -1883,7 +2002,7 @@ type ListAuditRecordsResponse struct {
 
 func (x *ListAuditRecordsResponse) Reset() {
 	*x = ListAuditRecordsResponse{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[22]
+	mi := &file_grove_v1_cluster_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1895,7 +2014,7 @@ func (x *ListAuditRecordsResponse) String() string {
 func (*ListAuditRecordsResponse) ProtoMessage() {}
 
 func (x *ListAuditRecordsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[22]
+	mi := &file_grove_v1_cluster_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1908,7 +2027,7 @@ func (x *ListAuditRecordsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListAuditRecordsResponse.ProtoReflect.Descriptor instead.
 func (*ListAuditRecordsResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{22}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *ListAuditRecordsResponse) GetHeader() *ResponseHeader {
@@ -1987,7 +2106,7 @@ type AuditRecord struct {
 
 func (x *AuditRecord) Reset() {
 	*x = AuditRecord{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[23]
+	mi := &file_grove_v1_cluster_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1999,7 +2118,7 @@ func (x *AuditRecord) String() string {
 func (*AuditRecord) ProtoMessage() {}
 
 func (x *AuditRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[23]
+	mi := &file_grove_v1_cluster_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2012,7 +2131,7 @@ func (x *AuditRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditRecord.ProtoReflect.Descriptor instead.
 func (*AuditRecord) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{23}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *AuditRecord) GetTimeMs() int64 {
@@ -2119,7 +2238,7 @@ type LimitReached struct {
 
 func (x *LimitReached) Reset() {
 	*x = LimitReached{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[24]
+	mi := &file_grove_v1_cluster_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2131,7 +2250,7 @@ func (x *LimitReached) String() string {
 func (*LimitReached) ProtoMessage() {}
 
 func (x *LimitReached) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[24]
+	mi := &file_grove_v1_cluster_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2144,7 +2263,7 @@ func (x *LimitReached) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LimitReached.ProtoReflect.Descriptor instead.
 func (*LimitReached) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{24}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *LimitReached) GetLimit() string {
@@ -2177,7 +2296,7 @@ type OpenPort struct {
 
 func (x *OpenPort) Reset() {
 	*x = OpenPort{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[25]
+	mi := &file_grove_v1_cluster_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2189,7 +2308,7 @@ func (x *OpenPort) String() string {
 func (*OpenPort) ProtoMessage() {}
 
 func (x *OpenPort) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[25]
+	mi := &file_grove_v1_cluster_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2202,7 +2321,7 @@ func (x *OpenPort) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenPort.ProtoReflect.Descriptor instead.
 func (*OpenPort) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{25}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *OpenPort) GetName() string {
@@ -2238,7 +2357,7 @@ type BackupRequest struct {
 
 func (x *BackupRequest) Reset() {
 	*x = BackupRequest{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[26]
+	mi := &file_grove_v1_cluster_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2250,7 +2369,7 @@ func (x *BackupRequest) String() string {
 func (*BackupRequest) ProtoMessage() {}
 
 func (x *BackupRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[26]
+	mi := &file_grove_v1_cluster_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2263,7 +2382,7 @@ func (x *BackupRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupRequest.ProtoReflect.Descriptor instead.
 func (*BackupRequest) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{26}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *BackupRequest) GetStale() bool {
@@ -2290,7 +2409,7 @@ type BackupResponse struct {
 
 func (x *BackupResponse) Reset() {
 	*x = BackupResponse{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[27]
+	mi := &file_grove_v1_cluster_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2302,7 +2421,7 @@ func (x *BackupResponse) String() string {
 func (*BackupResponse) ProtoMessage() {}
 
 func (x *BackupResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[27]
+	mi := &file_grove_v1_cluster_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2315,7 +2434,7 @@ func (x *BackupResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupResponse.ProtoReflect.Descriptor instead.
 func (*BackupResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{27}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *BackupResponse) GetPart() isBackupResponse_Part {
@@ -2394,7 +2513,7 @@ type BackupSummary struct {
 
 func (x *BackupSummary) Reset() {
 	*x = BackupSummary{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[28]
+	mi := &file_grove_v1_cluster_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2406,7 +2525,7 @@ func (x *BackupSummary) String() string {
 func (*BackupSummary) ProtoMessage() {}
 
 func (x *BackupSummary) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[28]
+	mi := &file_grove_v1_cluster_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2419,7 +2538,7 @@ func (x *BackupSummary) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupSummary.ProtoReflect.Descriptor instead.
 func (*BackupSummary) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{28}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *BackupSummary) GetBytes() int64 {
@@ -2459,7 +2578,7 @@ type FinishUpgradeRequest struct {
 
 func (x *FinishUpgradeRequest) Reset() {
 	*x = FinishUpgradeRequest{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[29]
+	mi := &file_grove_v1_cluster_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2471,7 +2590,7 @@ func (x *FinishUpgradeRequest) String() string {
 func (*FinishUpgradeRequest) ProtoMessage() {}
 
 func (x *FinishUpgradeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[29]
+	mi := &file_grove_v1_cluster_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2484,7 +2603,7 @@ func (x *FinishUpgradeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FinishUpgradeRequest.ProtoReflect.Descriptor instead.
 func (*FinishUpgradeRequest) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{29}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{30}
 }
 
 // The state of an upgrade.
@@ -2504,7 +2623,7 @@ type FinishUpgradeResponse struct {
 
 func (x *FinishUpgradeResponse) Reset() {
 	*x = FinishUpgradeResponse{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[30]
+	mi := &file_grove_v1_cluster_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2516,7 +2635,7 @@ func (x *FinishUpgradeResponse) String() string {
 func (*FinishUpgradeResponse) ProtoMessage() {}
 
 func (x *FinishUpgradeResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[30]
+	mi := &file_grove_v1_cluster_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2529,7 +2648,7 @@ func (x *FinishUpgradeResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FinishUpgradeResponse.ProtoReflect.Descriptor instead.
 func (*FinishUpgradeResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{30}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *FinishUpgradeResponse) GetHeader() *ResponseHeader {
@@ -2573,7 +2692,7 @@ type KnownLevel struct {
 
 func (x *KnownLevel) Reset() {
 	*x = KnownLevel{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[31]
+	mi := &file_grove_v1_cluster_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2585,7 +2704,7 @@ func (x *KnownLevel) String() string {
 func (*KnownLevel) ProtoMessage() {}
 
 func (x *KnownLevel) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[31]
+	mi := &file_grove_v1_cluster_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2598,7 +2717,7 @@ func (x *KnownLevel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KnownLevel.ProtoReflect.Descriptor instead.
 func (*KnownLevel) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{31}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *KnownLevel) GetMember() string {
@@ -2619,9 +2738,10 @@ var File_grove_v1_cluster_proto protoreflect.FileDescriptor
 
 const file_grove_v1_cluster_proto_rawDesc = "" +
 	"\n" +
-	"\x16grove/v1/cluster.proto\x12\bgrove.v1\x1a\x1egoogle/protobuf/duration.proto\x1a\x15grove/v1/common.proto\"&\n" +
+	"\x16grove/v1/cluster.proto\x12\bgrove.v1\x1a\x1egoogle/protobuf/duration.proto\x1a\x15grove/v1/common.proto\"<\n" +
 	"\x10GetStatusRequest\x12\x12\n" +
-	"\x04zone\x18\x01 \x01(\tR\x04zone\"\xaf\x01\n" +
+	"\x04zone\x18\x01 \x01(\tR\x04zone\x12\x14\n" +
+	"\x05setup\x18\x02 \x01(\bR\x05setup\"\xaf\x01\n" +
 	"\x06Member\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12%\n" +
 	"\x0eclient_address\x18\x02 \x01(\tR\rclientAddress\x12!\n" +
@@ -2675,7 +2795,7 @@ const file_grove_v1_cluster_proto_rawDesc = "" +
 	"\x02id\x18\x01 \x01(\tR\x02id\"f\n" +
 	"\x1aTransferLeadershipResponse\x120\n" +
 	"\x06header\x18\x01 \x01(\v2\x18.grove.v1.ResponseHeaderR\x06header\x12\x16\n" +
-	"\x06leader\x18\x02 \x01(\tR\x06leader\"\xf8\a\n" +
+	"\x06leader\x18\x02 \x01(\tR\x06leader\"\xa5\b\n" +
 	"\x11GetStatusResponse\x120\n" +
 	"\x06header\x18\x01 \x01(\v2\x18.grove.v1.ResponseHeaderR\x06header\x12*\n" +
 	"\amembers\x18\x02 \x03(\v2\x10.grove.v1.MemberR\amembers\x12\"\n" +
@@ -2707,7 +2827,18 @@ const file_grove_v1_cluster_proto_rawDesc = "" +
 	"\x06moving\x18\x19 \x01(\bR\x06moving\x120\n" +
 	"\ahistory\x18\x1a \x01(\v2\x16.grove.v1.HistoryReachR\ahistory\x125\n" +
 	"\vzone_advice\x18\x1b \x01(\v2\x14.grove.v1.ZoneAdviceR\n" +
-	"zoneAdvice\"Q\n" +
+	"zoneAdvice\x12+\n" +
+	"\x05setup\x18\x1c \x01(\v2\x15.grove.v1.MemberSetupR\x05setup\"\xad\x02\n" +
+	"\vMemberSetup\x127\n" +
+	"\x17authentication_required\x18\x01 \x01(\bR\x16authenticationRequired\x121\n" +
+	"\x14broad_administrators\x18\x02 \x03(\tR\x13broadAdministrators\x12!\n" +
+	"\ftenant_bytes\x18\x03 \x01(\x03R\vtenantBytes\x12\x1d\n" +
+	"\n" +
+	"heap_bytes\x18\x04 \x01(\x03R\theapBytes\x12\x1d\n" +
+	"\n" +
+	"disk_bytes\x18\x05 \x01(\x03R\tdiskBytes\x12*\n" +
+	"\x11disk_needed_bytes\x18\x06 \x01(\x03R\x0fdiskNeededBytes\x12%\n" +
+	"\x0ebackup_problem\x18\a \x01(\tR\rbackupProblem\"Q\n" +
 	"\fHistoryReach\x12\x12\n" +
 	"\x04zxid\x18\x01 \x01(\x03R\x04zxid\x12\x17\n" +
 	"\atime_ms\x18\x02 \x01(\x03R\x06timeMs\x12\x14\n" +
@@ -2858,7 +2989,7 @@ func file_grove_v1_cluster_proto_rawDescGZIP() []byte {
 }
 
 var file_grove_v1_cluster_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_grove_v1_cluster_proto_msgTypes = make([]protoimpl.MessageInfo, 32)
+var file_grove_v1_cluster_proto_msgTypes = make([]protoimpl.MessageInfo, 33)
 var file_grove_v1_cluster_proto_goTypes = []any{
 	(Role)(0),                          // 0: grove.v1.Role
 	(*GetStatusRequest)(nil),           // 1: grove.v1.GetStatusRequest
@@ -2877,101 +3008,103 @@ var file_grove_v1_cluster_proto_goTypes = []any{
 	(*TransferLeadershipRequest)(nil),  // 14: grove.v1.TransferLeadershipRequest
 	(*TransferLeadershipResponse)(nil), // 15: grove.v1.TransferLeadershipResponse
 	(*GetStatusResponse)(nil),          // 16: grove.v1.GetStatusResponse
-	(*HistoryReach)(nil),               // 17: grove.v1.HistoryReach
-	(*Health)(nil),                     // 18: grove.v1.Health
-	(*GetLoadRequest)(nil),             // 19: grove.v1.GetLoadRequest
-	(*GetLoadResponse)(nil),            // 20: grove.v1.GetLoadResponse
-	(*LoadShare)(nil),                  // 21: grove.v1.LoadShare
-	(*ListAuditRecordsRequest)(nil),    // 22: grove.v1.ListAuditRecordsRequest
-	(*ListAuditRecordsResponse)(nil),   // 23: grove.v1.ListAuditRecordsResponse
-	(*AuditRecord)(nil),                // 24: grove.v1.AuditRecord
-	(*LimitReached)(nil),               // 25: grove.v1.LimitReached
-	(*OpenPort)(nil),                   // 26: grove.v1.OpenPort
-	(*BackupRequest)(nil),              // 27: grove.v1.BackupRequest
-	(*BackupResponse)(nil),             // 28: grove.v1.BackupResponse
-	(*BackupSummary)(nil),              // 29: grove.v1.BackupSummary
-	(*FinishUpgradeRequest)(nil),       // 30: grove.v1.FinishUpgradeRequest
-	(*FinishUpgradeResponse)(nil),      // 31: grove.v1.FinishUpgradeResponse
-	(*KnownLevel)(nil),                 // 32: grove.v1.KnownLevel
-	(*durationpb.Duration)(nil),        // 33: google.protobuf.Duration
-	(*ResponseHeader)(nil),             // 34: grove.v1.ResponseHeader
-	(*ZoneAdvice)(nil),                 // 35: grove.v1.ZoneAdvice
-	(*Identity)(nil),                   // 36: grove.v1.Identity
+	(*MemberSetup)(nil),                // 17: grove.v1.MemberSetup
+	(*HistoryReach)(nil),               // 18: grove.v1.HistoryReach
+	(*Health)(nil),                     // 19: grove.v1.Health
+	(*GetLoadRequest)(nil),             // 20: grove.v1.GetLoadRequest
+	(*GetLoadResponse)(nil),            // 21: grove.v1.GetLoadResponse
+	(*LoadShare)(nil),                  // 22: grove.v1.LoadShare
+	(*ListAuditRecordsRequest)(nil),    // 23: grove.v1.ListAuditRecordsRequest
+	(*ListAuditRecordsResponse)(nil),   // 24: grove.v1.ListAuditRecordsResponse
+	(*AuditRecord)(nil),                // 25: grove.v1.AuditRecord
+	(*LimitReached)(nil),               // 26: grove.v1.LimitReached
+	(*OpenPort)(nil),                   // 27: grove.v1.OpenPort
+	(*BackupRequest)(nil),              // 28: grove.v1.BackupRequest
+	(*BackupResponse)(nil),             // 29: grove.v1.BackupResponse
+	(*BackupSummary)(nil),              // 30: grove.v1.BackupSummary
+	(*FinishUpgradeRequest)(nil),       // 31: grove.v1.FinishUpgradeRequest
+	(*FinishUpgradeResponse)(nil),      // 32: grove.v1.FinishUpgradeResponse
+	(*KnownLevel)(nil),                 // 33: grove.v1.KnownLevel
+	(*durationpb.Duration)(nil),        // 34: google.protobuf.Duration
+	(*ResponseHeader)(nil),             // 35: grove.v1.ResponseHeader
+	(*ZoneAdvice)(nil),                 // 36: grove.v1.ZoneAdvice
+	(*Identity)(nil),                   // 37: grove.v1.Identity
 }
 var file_grove_v1_cluster_proto_depIdxs = []int32{
 	2,  // 0: grove.v1.MemberProgress.member:type_name -> grove.v1.Member
-	33, // 1: grove.v1.MemberProgress.silence:type_name -> google.protobuf.Duration
-	34, // 2: grove.v1.ListMembersResponse.header:type_name -> grove.v1.ResponseHeader
+	34, // 1: grove.v1.MemberProgress.silence:type_name -> google.protobuf.Duration
+	35, // 2: grove.v1.ListMembersResponse.header:type_name -> grove.v1.ResponseHeader
 	3,  // 3: grove.v1.ListMembersResponse.members:type_name -> grove.v1.MemberProgress
 	2,  // 4: grove.v1.AddMemberRequest.member:type_name -> grove.v1.Member
-	33, // 5: grove.v1.AddMemberRequest.catch_up_timeout:type_name -> google.protobuf.Duration
-	34, // 6: grove.v1.AddMemberResponse.header:type_name -> grove.v1.ResponseHeader
+	34, // 5: grove.v1.AddMemberRequest.catch_up_timeout:type_name -> google.protobuf.Duration
+	35, // 6: grove.v1.AddMemberResponse.header:type_name -> grove.v1.ResponseHeader
 	2,  // 7: grove.v1.AddMemberResponse.members:type_name -> grove.v1.Member
-	33, // 8: grove.v1.PromoteMemberRequest.catch_up_timeout:type_name -> google.protobuf.Duration
-	34, // 9: grove.v1.PromoteMemberResponse.header:type_name -> grove.v1.ResponseHeader
+	34, // 8: grove.v1.PromoteMemberRequest.catch_up_timeout:type_name -> google.protobuf.Duration
+	35, // 9: grove.v1.PromoteMemberResponse.header:type_name -> grove.v1.ResponseHeader
 	2,  // 10: grove.v1.PromoteMemberResponse.members:type_name -> grove.v1.Member
-	34, // 11: grove.v1.RemoveMemberResponse.header:type_name -> grove.v1.ResponseHeader
+	35, // 11: grove.v1.RemoveMemberResponse.header:type_name -> grove.v1.ResponseHeader
 	2,  // 12: grove.v1.RemoveMemberResponse.members:type_name -> grove.v1.Member
 	2,  // 13: grove.v1.ReplaceMemberRequest.member:type_name -> grove.v1.Member
-	33, // 14: grove.v1.ReplaceMemberRequest.catch_up_timeout:type_name -> google.protobuf.Duration
-	34, // 15: grove.v1.ReplaceMemberResponse.header:type_name -> grove.v1.ResponseHeader
+	34, // 14: grove.v1.ReplaceMemberRequest.catch_up_timeout:type_name -> google.protobuf.Duration
+	35, // 15: grove.v1.ReplaceMemberResponse.header:type_name -> grove.v1.ResponseHeader
 	2,  // 16: grove.v1.ReplaceMemberResponse.members:type_name -> grove.v1.Member
-	34, // 17: grove.v1.TransferLeadershipResponse.header:type_name -> grove.v1.ResponseHeader
-	34, // 18: grove.v1.GetStatusResponse.header:type_name -> grove.v1.ResponseHeader
+	35, // 17: grove.v1.TransferLeadershipResponse.header:type_name -> grove.v1.ResponseHeader
+	35, // 18: grove.v1.GetStatusResponse.header:type_name -> grove.v1.ResponseHeader
 	2,  // 19: grove.v1.GetStatusResponse.members:type_name -> grove.v1.Member
 	0,  // 20: grove.v1.GetStatusResponse.role:type_name -> grove.v1.Role
-	33, // 21: grove.v1.GetStatusResponse.process_cpu_time:type_name -> google.protobuf.Duration
-	33, // 22: grove.v1.GetStatusResponse.uptime:type_name -> google.protobuf.Duration
-	26, // 23: grove.v1.GetStatusResponse.open_ports:type_name -> grove.v1.OpenPort
-	18, // 24: grove.v1.GetStatusResponse.health:type_name -> grove.v1.Health
-	17, // 25: grove.v1.GetStatusResponse.history:type_name -> grove.v1.HistoryReach
-	35, // 26: grove.v1.GetStatusResponse.zone_advice:type_name -> grove.v1.ZoneAdvice
-	33, // 27: grove.v1.Health.period:type_name -> google.protobuf.Duration
-	25, // 28: grove.v1.Health.limits:type_name -> grove.v1.LimitReached
-	33, // 29: grove.v1.Health.disk_stalled:type_name -> google.protobuf.Duration
-	33, // 30: grove.v1.Health.certificate_remaining:type_name -> google.protobuf.Duration
-	33, // 31: grove.v1.Health.backup_age:type_name -> google.protobuf.Duration
-	33, // 32: grove.v1.Health.backup_interval:type_name -> google.protobuf.Duration
-	34, // 33: grove.v1.GetLoadResponse.header:type_name -> grove.v1.ResponseHeader
-	33, // 34: grove.v1.GetLoadResponse.period:type_name -> google.protobuf.Duration
-	21, // 35: grove.v1.GetLoadResponse.all:type_name -> grove.v1.LoadShare
-	21, // 36: grove.v1.GetLoadResponse.clients:type_name -> grove.v1.LoadShare
-	21, // 37: grove.v1.GetLoadResponse.paths:type_name -> grove.v1.LoadShare
-	21, // 38: grove.v1.GetLoadResponse.operations:type_name -> grove.v1.LoadShare
-	34, // 39: grove.v1.ListAuditRecordsResponse.header:type_name -> grove.v1.ResponseHeader
-	24, // 40: grove.v1.ListAuditRecordsResponse.records:type_name -> grove.v1.AuditRecord
-	36, // 41: grove.v1.AuditRecord.identities:type_name -> grove.v1.Identity
-	34, // 42: grove.v1.BackupResponse.header:type_name -> grove.v1.ResponseHeader
-	29, // 43: grove.v1.BackupResponse.summary:type_name -> grove.v1.BackupSummary
-	34, // 44: grove.v1.FinishUpgradeResponse.header:type_name -> grove.v1.ResponseHeader
-	32, // 45: grove.v1.FinishUpgradeResponse.members:type_name -> grove.v1.KnownLevel
-	1,  // 46: grove.v1.ClusterService.GetStatus:input_type -> grove.v1.GetStatusRequest
-	27, // 47: grove.v1.ClusterService.Backup:input_type -> grove.v1.BackupRequest
-	30, // 48: grove.v1.ClusterService.FinishUpgrade:input_type -> grove.v1.FinishUpgradeRequest
-	19, // 49: grove.v1.ClusterService.GetLoad:input_type -> grove.v1.GetLoadRequest
-	22, // 50: grove.v1.ClusterService.ListAuditRecords:input_type -> grove.v1.ListAuditRecordsRequest
-	4,  // 51: grove.v1.ClusterService.ListMembers:input_type -> grove.v1.ListMembersRequest
-	6,  // 52: grove.v1.ClusterService.AddMember:input_type -> grove.v1.AddMemberRequest
-	8,  // 53: grove.v1.ClusterService.PromoteMember:input_type -> grove.v1.PromoteMemberRequest
-	10, // 54: grove.v1.ClusterService.RemoveMember:input_type -> grove.v1.RemoveMemberRequest
-	12, // 55: grove.v1.ClusterService.ReplaceMember:input_type -> grove.v1.ReplaceMemberRequest
-	14, // 56: grove.v1.ClusterService.TransferLeadership:input_type -> grove.v1.TransferLeadershipRequest
-	16, // 57: grove.v1.ClusterService.GetStatus:output_type -> grove.v1.GetStatusResponse
-	28, // 58: grove.v1.ClusterService.Backup:output_type -> grove.v1.BackupResponse
-	31, // 59: grove.v1.ClusterService.FinishUpgrade:output_type -> grove.v1.FinishUpgradeResponse
-	20, // 60: grove.v1.ClusterService.GetLoad:output_type -> grove.v1.GetLoadResponse
-	23, // 61: grove.v1.ClusterService.ListAuditRecords:output_type -> grove.v1.ListAuditRecordsResponse
-	5,  // 62: grove.v1.ClusterService.ListMembers:output_type -> grove.v1.ListMembersResponse
-	7,  // 63: grove.v1.ClusterService.AddMember:output_type -> grove.v1.AddMemberResponse
-	9,  // 64: grove.v1.ClusterService.PromoteMember:output_type -> grove.v1.PromoteMemberResponse
-	11, // 65: grove.v1.ClusterService.RemoveMember:output_type -> grove.v1.RemoveMemberResponse
-	13, // 66: grove.v1.ClusterService.ReplaceMember:output_type -> grove.v1.ReplaceMemberResponse
-	15, // 67: grove.v1.ClusterService.TransferLeadership:output_type -> grove.v1.TransferLeadershipResponse
-	57, // [57:68] is the sub-list for method output_type
-	46, // [46:57] is the sub-list for method input_type
-	46, // [46:46] is the sub-list for extension type_name
-	46, // [46:46] is the sub-list for extension extendee
-	0,  // [0:46] is the sub-list for field type_name
+	34, // 21: grove.v1.GetStatusResponse.process_cpu_time:type_name -> google.protobuf.Duration
+	34, // 22: grove.v1.GetStatusResponse.uptime:type_name -> google.protobuf.Duration
+	27, // 23: grove.v1.GetStatusResponse.open_ports:type_name -> grove.v1.OpenPort
+	19, // 24: grove.v1.GetStatusResponse.health:type_name -> grove.v1.Health
+	18, // 25: grove.v1.GetStatusResponse.history:type_name -> grove.v1.HistoryReach
+	36, // 26: grove.v1.GetStatusResponse.zone_advice:type_name -> grove.v1.ZoneAdvice
+	17, // 27: grove.v1.GetStatusResponse.setup:type_name -> grove.v1.MemberSetup
+	34, // 28: grove.v1.Health.period:type_name -> google.protobuf.Duration
+	26, // 29: grove.v1.Health.limits:type_name -> grove.v1.LimitReached
+	34, // 30: grove.v1.Health.disk_stalled:type_name -> google.protobuf.Duration
+	34, // 31: grove.v1.Health.certificate_remaining:type_name -> google.protobuf.Duration
+	34, // 32: grove.v1.Health.backup_age:type_name -> google.protobuf.Duration
+	34, // 33: grove.v1.Health.backup_interval:type_name -> google.protobuf.Duration
+	35, // 34: grove.v1.GetLoadResponse.header:type_name -> grove.v1.ResponseHeader
+	34, // 35: grove.v1.GetLoadResponse.period:type_name -> google.protobuf.Duration
+	22, // 36: grove.v1.GetLoadResponse.all:type_name -> grove.v1.LoadShare
+	22, // 37: grove.v1.GetLoadResponse.clients:type_name -> grove.v1.LoadShare
+	22, // 38: grove.v1.GetLoadResponse.paths:type_name -> grove.v1.LoadShare
+	22, // 39: grove.v1.GetLoadResponse.operations:type_name -> grove.v1.LoadShare
+	35, // 40: grove.v1.ListAuditRecordsResponse.header:type_name -> grove.v1.ResponseHeader
+	25, // 41: grove.v1.ListAuditRecordsResponse.records:type_name -> grove.v1.AuditRecord
+	37, // 42: grove.v1.AuditRecord.identities:type_name -> grove.v1.Identity
+	35, // 43: grove.v1.BackupResponse.header:type_name -> grove.v1.ResponseHeader
+	30, // 44: grove.v1.BackupResponse.summary:type_name -> grove.v1.BackupSummary
+	35, // 45: grove.v1.FinishUpgradeResponse.header:type_name -> grove.v1.ResponseHeader
+	33, // 46: grove.v1.FinishUpgradeResponse.members:type_name -> grove.v1.KnownLevel
+	1,  // 47: grove.v1.ClusterService.GetStatus:input_type -> grove.v1.GetStatusRequest
+	28, // 48: grove.v1.ClusterService.Backup:input_type -> grove.v1.BackupRequest
+	31, // 49: grove.v1.ClusterService.FinishUpgrade:input_type -> grove.v1.FinishUpgradeRequest
+	20, // 50: grove.v1.ClusterService.GetLoad:input_type -> grove.v1.GetLoadRequest
+	23, // 51: grove.v1.ClusterService.ListAuditRecords:input_type -> grove.v1.ListAuditRecordsRequest
+	4,  // 52: grove.v1.ClusterService.ListMembers:input_type -> grove.v1.ListMembersRequest
+	6,  // 53: grove.v1.ClusterService.AddMember:input_type -> grove.v1.AddMemberRequest
+	8,  // 54: grove.v1.ClusterService.PromoteMember:input_type -> grove.v1.PromoteMemberRequest
+	10, // 55: grove.v1.ClusterService.RemoveMember:input_type -> grove.v1.RemoveMemberRequest
+	12, // 56: grove.v1.ClusterService.ReplaceMember:input_type -> grove.v1.ReplaceMemberRequest
+	14, // 57: grove.v1.ClusterService.TransferLeadership:input_type -> grove.v1.TransferLeadershipRequest
+	16, // 58: grove.v1.ClusterService.GetStatus:output_type -> grove.v1.GetStatusResponse
+	29, // 59: grove.v1.ClusterService.Backup:output_type -> grove.v1.BackupResponse
+	32, // 60: grove.v1.ClusterService.FinishUpgrade:output_type -> grove.v1.FinishUpgradeResponse
+	21, // 61: grove.v1.ClusterService.GetLoad:output_type -> grove.v1.GetLoadResponse
+	24, // 62: grove.v1.ClusterService.ListAuditRecords:output_type -> grove.v1.ListAuditRecordsResponse
+	5,  // 63: grove.v1.ClusterService.ListMembers:output_type -> grove.v1.ListMembersResponse
+	7,  // 64: grove.v1.ClusterService.AddMember:output_type -> grove.v1.AddMemberResponse
+	9,  // 65: grove.v1.ClusterService.PromoteMember:output_type -> grove.v1.PromoteMemberResponse
+	11, // 66: grove.v1.ClusterService.RemoveMember:output_type -> grove.v1.RemoveMemberResponse
+	13, // 67: grove.v1.ClusterService.ReplaceMember:output_type -> grove.v1.ReplaceMemberResponse
+	15, // 68: grove.v1.ClusterService.TransferLeadership:output_type -> grove.v1.TransferLeadershipResponse
+	58, // [58:69] is the sub-list for method output_type
+	47, // [47:58] is the sub-list for method input_type
+	47, // [47:47] is the sub-list for extension type_name
+	47, // [47:47] is the sub-list for extension extendee
+	0,  // [0:47] is the sub-list for field type_name
 }
 
 func init() { file_grove_v1_cluster_proto_init() }
@@ -2981,9 +3114,9 @@ func file_grove_v1_cluster_proto_init() {
 	}
 	file_grove_v1_common_proto_init()
 	file_grove_v1_cluster_proto_msgTypes[2].OneofWrappers = []any{}
-	file_grove_v1_cluster_proto_msgTypes[17].OneofWrappers = []any{}
-	file_grove_v1_cluster_proto_msgTypes[20].OneofWrappers = []any{}
-	file_grove_v1_cluster_proto_msgTypes[27].OneofWrappers = []any{
+	file_grove_v1_cluster_proto_msgTypes[18].OneofWrappers = []any{}
+	file_grove_v1_cluster_proto_msgTypes[21].OneofWrappers = []any{}
+	file_grove_v1_cluster_proto_msgTypes[28].OneofWrappers = []any{
 		(*BackupResponse_Header)(nil),
 		(*BackupResponse_Data)(nil),
 		(*BackupResponse_Summary)(nil),
@@ -2994,7 +3127,7 @@ func file_grove_v1_cluster_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_grove_v1_cluster_proto_rawDesc), len(file_grove_v1_cluster_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   32,
+			NumMessages:   33,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -103,6 +103,7 @@ public final class GroveServer implements AutoCloseable {
                 replication.log(),
                 this::notReadyReason,
                 this::openPorts,
+                replication::backupProblem,
                 replication.digests(),
                 replication.membership().administration(),
                 replication::ensemble,

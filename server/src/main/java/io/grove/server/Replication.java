@@ -114,6 +114,10 @@ final class Replication implements AutoCloseable {
         return readiness;
     }
 
+    String backupProblem() {
+        return backups.problem();
+    }
+
     Optional<UUID> ensemble() {
         return log.ensemble().map(EnsembleId::value);
     }

@@ -192,6 +192,7 @@ class ConsoleLiveTest {
         String members = browser.get("api/members").body();
         assertThat(members)
                 .contains("\"member\":\"m1\"", "\"role\":\"leader\"", "\"reachable\":true")
+                .contains("\"production\":[{", "GroveOpenPort", "GroveNoBackups")
                 .endsWith("\"findings\":[]}");
         assertThat(browser.get("api/load").body()).contains("\"everySeconds\":10", "\"latencyP99Ms\":[");
     }

@@ -3,6 +3,9 @@ package io.grove.client.internal;
 import io.grove.api.internal.health.Diagnosis;
 import io.grove.api.internal.health.Diagnosis.Follower;
 import io.grove.api.internal.health.Finding;
+import io.grove.api.internal.health.ProductionRules;
+import io.grove.api.v1.ClusterServiceGrpc;
+import io.grove.api.v1.GetStatusRequest;
 import io.grove.api.v1.GetStatusResponse;
 import io.grove.api.v1.Member;
 import io.grove.api.v1.Role;
@@ -19,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 
 /**
@@ -27,8 +31,10 @@ import java.util.stream.Collectors;
  * @param members all members, first those at configured addresses; without a member list, all of these addresses
  * @param needless addresses that the user has given, that do not answer, and that the list has for no missing member
  * @param diagnosis what follows from the answers and from those that are missing
+ * @param routes the ids of the members that answered, by their direct addresses
  */
-public record EnsembleSurvey(List<Entry> members, List<MemberAddress> needless, Diagnosis diagnosis) {
+public record EnsembleSurvey(
+        List<Entry> members, List<MemberAddress> needless, Diagnosis diagnosis, Map<MemberAddress, String> routes) {
     /**
      * One member.
      *
@@ -56,7 +62,9 @@ public record EnsembleSurvey(List<Entry> members, List<MemberAddress> needless, 
         MemberDiscovery discovery = new MemberDiscovery(config, channels);
         List<Entry> entries = new ArrayList<>();
         Map<String, GetStatusResponse> answers = new LinkedHashMap<>();
+        Map<MemberAddress, String> routes = new LinkedHashMap<>();
         discovery.answers().forEach((address, answer) -> {
+            routes.put(discovery.directAddress(address, answer), MemberDiscovery.id(answer));
             answers.put(address.toString(), answer);
             Optional<MemberStatus> status = Optional.of(ResponseMapping.status(answer));
             entries.add(new Entry(MemberDiscovery.id(answer), address.toString(), status, Optional.empty(), ""));
@@ -85,7 +93,8 @@ public record EnsembleSurvey(List<Entry> members, List<MemberAddress> needless, 
         return new EnsembleSurvey(
                 List.copyOf(entries),
                 discovery.hasList() ? others : List.of(),
-                new Diagnosis(answers, silent, followers, discovery.tlsFailure()));
+                new Diagnosis(answers, silent, followers, discovery.tlsFailure()),
+                Map.copyOf(routes));
     }
 
     private static Entry missing(Member member, MemberDiscovery discovery, Map<String, Long> lags) {
@@ -112,6 +121,24 @@ public record EnsembleSurvey(List<Entry> members, List<MemberAddress> needless, 
         } finally {
             channel.shutdownNow();
         }
+    }
+
+    /** The unmet production checks. This asks the members again, with the credentials that the checks need. */
+    public List<Finding> production(ClientConfig config) {
+        GetStatusRequest request = GetStatusRequest.newBuilder().setSetup(true).build();
+        List<GetStatusResponse> answers = new ArrayList<>();
+        List<String> silent = new ArrayList<>();
+        members.stream().filter(member -> member.status().isEmpty()).forEach(member -> silent.add(member.name()));
+        routes.forEach((address, id) -> {
+            ClientConfig one = config.withMembers(List.of(address)).withLearnMembers(false);
+            try (InternalCalls calls = new InternalCalls(one)) {
+                answers.add(calls.call(ClusterServiceGrpc.getGetStatusMethod(), request)
+                        .join());
+            } catch (CompletionException | IllegalArgumentException e) {
+                silent.add(id + " (" + (e.getCause() == null ? e : e.getCause()).getMessage() + ")");
+            }
+        });
+        return ProductionRules.findings(answers, silent);
     }
 
     /** The states of the members that answered. */

@@ -37,6 +37,8 @@ public final class ScheduledBackups implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ScheduledBackups.class);
     private static final long CHECK_MS_MAX = 60_000;
     private static final long PLAN_READ_MS = 5_000;
+    private static final long FIRST_CHECK_MS = 500;
+    private static final String UNTRIED = "no scheduled backup has completed since the member started";
 
     private final @Nullable BackupFolder folder;
     private final Optional<OutsideBackups> outside;
@@ -53,6 +55,7 @@ public final class ScheduledBackups implements AutoCloseable {
     private volatile long newestMs;
 
     private volatile boolean hasMadeOne;
+    private volatile String problem = UNTRIED;
 
     /**
      * The member.
@@ -99,6 +102,11 @@ public final class ScheduledBackups implements AutoCloseable {
                 .orElse(BackupAge.NOT_PLANNED);
     }
 
+    /** Why this member's backups do not work; empty if the last check succeeded, or if it makes none. */
+    public String problem() {
+        return folder == null ? "" : problem;
+    }
+
     long ageMs() {
         return tickerMs() - newestMs;
     }
@@ -110,8 +118,17 @@ public final class ScheduledBackups implements AutoCloseable {
     public void start(Scheduler scheduler) {
         if (folder != null) {
             scheduler.repeat(this::checkLater, Math.min(CHECK_MS_MAX, intervalMs / 10));
+            checkSoon(scheduler);
         } else if (outside.isPresent()) {
             scheduler.repeat(this::checkLater, PLAN_READ_MS);
+        }
+    }
+
+    /** Shows a wrong setting right after the start. A backup from before the ensemble has its id would not count. */
+    private void checkSoon(Scheduler scheduler) {
+        if (problem.equals(UNTRIED)) {
+            source.ensemble().get().ifPresent(id -> checkLater());
+            scheduler.schedule(() -> checkSoon(scheduler), FIRST_CHECK_MS);
         }
     }
 
@@ -138,7 +155,9 @@ public final class ScheduledBackups implements AutoCloseable {
             if (isDue(folder)) {
                 make(folder);
             }
+            problem = "";
         } catch (IOException | UncheckedIOException e) { // The second one while a folder is listed.
+            problem = "the last scheduled backup failed: " + e.getClass().getSimpleName() + ": " + e.getMessage();
             LOG.warn("event=backup_failed age_s={} cause=\"{}\"", ageMs() / 1_000, e.toString());
         }
     }

@@ -66,7 +66,7 @@ final class ConsoleService implements HttpService, AutoCloseable {
                 case LOAD -> read(new LoadPage(services.meters().history()));
                 case LOCKS -> read(new LocksPage(members, core, refusals, pages));
                 case SESSIONS -> read(new SessionsPage(services, members, peers, refusals));
-                case MEMBERS -> read(new MembersPage(services.members(), clients, peers, refusals, scheme));
+                case MEMBERS -> read(new MembersPage(services, members, clients, peers, refusals));
                 case AUDIT ->
                     read(new AuditPage(core, services.members(), members, clients, peers, refusals, isAudited));
                 case HISTORY -> read(new HistoryPage(core, members, refusals, pages));

@@ -2,16 +2,18 @@ package io.grove.server.console;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import io.grove.access.Duty;
 import io.grove.api.internal.health.Diagnosis;
 import io.grove.api.internal.health.Finding;
+import io.grove.api.internal.health.ProductionRules;
 import io.grove.api.v1.GetStatusResponse;
 import io.grove.api.v1.ResponseHeader;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
+import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.grpc.GrpcEndpoint;
 import io.grove.server.http.HttpAnswer;
 import io.grove.server.members.Description;
-import io.grove.server.members.MemberAdministration;
 import io.grove.server.peer.PeerCalls;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,24 +29,26 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code api/members}: the state of each member, as {@code grove status} shows it, and what is wrong with them. */
 final class MembersPage implements Page {
-    private final MemberAdministration members;
+    private final EndpointServices services;
+    private final MemberCalls calls;
     private final GrpcEndpoint clients;
     private final PeerCalls peers;
     private final Refusals refusals;
-    private final String scheme;
 
-    /** With the scheme of the consoles' addresses, which is the same for all members. */
-    MembersPage(MemberAdministration members, GrpcEndpoint clients, PeerCalls peers, Refusals refusals, String scheme) {
-        this.scheme = scheme;
+    MembersPage(
+            EndpointServices services, MemberCalls calls, GrpcEndpoint clients, PeerCalls peers, Refusals refusals) {
         this.refusals = refusals;
-        this.members = members;
+        this.services = services;
+        this.calls = calls;
         this.clients = clients;
         this.peers = peers;
     }
 
     @Override
     public void answer(Visit visit, Consumer<HttpAnswer> receiver) {
-        Description known = members.describe();
+        Description known = services.members().describe();
+        boolean mayObserve =
+                calls.viewer(visit).has(Duty.OBSERVE, services.core().state());
         Map<Member, CompletableFuture<@Nullable GetStatusResponse>> asked = new LinkedHashMap<>();
         known.membership()
                 .all()
@@ -54,7 +58,7 @@ final class MembersPage implements Page {
                         .thenApply(all -> {
                             Map<Member, @Nullable GetStatusResponse> answers = new LinkedHashMap<>();
                             asked.forEach((member, answer) -> answers.put(member, answer.join()));
-                            return Answers.json(json(known, answers));
+                            return Answers.json(json(known, answers, mayObserve));
                         }),
                 visit,
                 receiver);
@@ -79,7 +83,7 @@ final class MembersPage implements Page {
                 .build();
     }
 
-    private JsonObject json(Description known, Map<Member, @Nullable GetStatusResponse> asked) {
+    private JsonObject json(Description known, Map<Member, @Nullable GetStatusResponse> asked, boolean mayObserve) {
         Map<String, GetStatusResponse> answers = new LinkedHashMap<>();
         List<String> silent = new ArrayList<>();
         JsonArray all = new JsonArray();
@@ -92,7 +96,9 @@ final class MembersPage implements Page {
             if (status == null) {
                 silent.add(member.id() + " (" + member.clientAddress() + ")");
             } else {
-                answers.put(member.clientAddress(), status);
+                answers.put(
+                        member.clientAddress(),
+                        mayObserve ? status : status.toBuilder().clearSetup().build());
             }
             JsonObject json = status == null ? new JsonObject() : fields(status, committed);
             json.addProperty("member", member.id().value());
@@ -106,16 +112,20 @@ final class MembersPage implements Page {
         new Diagnosis(answers, silent, Optional.empty())
                 .findings()
                 .forEach(finding -> findings.add(json(finding, known)));
+        JsonArray production = new JsonArray();
+        ProductionRules.findings(answers.values(), silent).forEach(finding -> production.add(json(finding, known)));
         JsonObject ensemble = new JsonObject();
         ensemble.add("members", all);
+        ensemble.add("production", production);
         ensemble.add("findings", findings);
         return ensemble;
     }
 
     private static JsonObject json(Finding finding, Description known) {
         // The page begins each sentence with a capital, which would change an id.
-        boolean beginsWithId =
-                known.membership().all().anyMatch(member -> finding.sentence().startsWith(member.id() + " "));
+        boolean beginsWithId = known.membership()
+                .all()
+                .anyMatch(member -> finding.sentence().matches("(?s)" + member.id() + "[ ,:].*"));
         boolean isOutage = finding.severity() == Finding.Severity.OUTAGE;
         JsonObject json = new JsonObject();
         json.addProperty("name", finding.name());
@@ -129,6 +139,7 @@ final class MembersPage implements Page {
 
     /** Where browsers reach the console of a member; null if it has none. */
     private @Nullable String console(Member member, GetStatusResponse status) {
+        String scheme = services.config().clientTls() == null ? "http" : "https";
         String host = member.clientAddress().substring(0, member.clientAddress().lastIndexOf(':'));
         return status.getOpenPortsList().stream()
                 .filter(open -> open.getName().equals("console"))

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param log term, role and indexes
  * @param notReadyReason why this member is not ready for clients; empty when it is
  * @param openPorts the ports that anyone who reaches them can use
+ * @param backupProblem why scheduled backups do not work; empty when they do
  * @param digests the comparison of states between members
  * @param members the membership, and changes of it
  * @param ensemble the id of the ensemble, if it has one
@@ -44,6 +45,7 @@ public record EndpointServices(
         ReplicatedLog log,
         Supplier<String> notReadyReason,
         Supplier<List<OpenPort>> openPorts,
+        Supplier<String> backupProblem,
         DigestExchange digests,
         MemberAdministration members,
         Supplier<Optional<UUID>> ensemble,

@@ -85,6 +85,16 @@ class ClosedIsClosedTest {
         member.close();
     }
 
+    @Test
+    void theProductionChecksNeedTheDutyObserve() throws Exception {
+        assertThat(INSIDER.get("api/members").body())
+                .contains("admits anonymous")
+                .doesNotContain("GroveNotChecked");
+        assertThat(OUTSIDER.get("api/members").body())
+                .contains("GroveNotChecked")
+                .doesNotContain("admits anonymous");
+    }
+
     private static boolean isMarked(String text) {
         return text.contains(MARK) || text.contains(DATA);
     }

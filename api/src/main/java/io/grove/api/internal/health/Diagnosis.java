@@ -117,7 +117,7 @@ public final class Diagnosis {
             return tlsFailure.or(() -> Optional.of("no member answers: " + and(silent)));
         }
         if (voters.isEmpty() && ensembles(answers.values()) < 2) {
-            return Optional.of("no member that answers takes part in an ensemble"
+            return Optional.of("no reachable member belongs to an ensemble"
                     + unreadiness()
                             .map(finding -> ": " + finding.sentence())
                             .findFirst()
@@ -131,7 +131,7 @@ public final class Diagnosis {
         }
         if (answers.values().stream().allMatch(status -> status.getLeader().isEmpty())) {
             List<String> all = answers.entrySet().stream().map(Diagnosis::name).toList();
-            return Optional.of("no leader: " + with(all, "knows none", "know none"));
+            return Optional.of("no leader: " + with(all, "does not see one", "do not see one"));
         }
         return Optional.empty();
     }
@@ -180,7 +180,7 @@ public final class Diagnosis {
                 .flatMap(status -> defect(
                         "GroveStateDiffers",
                         "members differ: at zxid " + status.getHeader().getZxid() + " " + id(status)
-                                + " has another digest than " + id(usual),
+                                + " has a different digest than " + id(usual),
                         Next.grove("members replace " + id(status) + " HOST:PEER-PORT")));
     }
 
@@ -208,7 +208,7 @@ public final class Diagnosis {
                 .map(status -> new Finding(
                         "GroveMemberNotReady",
                         Severity.OUTAGE,
-                        "no client is served until a move from ZooKeeper has finished",
+                        "the ensemble serves no clients until the move from ZooKeeper finishes",
                         Next.grove("move ZOO.CFG")));
     }
 
@@ -231,7 +231,8 @@ public final class Diagnosis {
         if (unavailability().isPresent() || voters.size() <= 1 || voting.size() > voters.size() / 2 + 1) {
             return Stream.empty();
         }
-        String sentence = "when one more of " + and(voting) + " fails, nothing can be written";
+        String sentence =
+                "when one more of " + and(voting) + " fails, the ensemble loses its majority and accepts no writes";
         return Stream.of(new Finding("GroveNoSpareMember", Severity.WARNING, sentence, MEMBERS));
     }
 
@@ -268,7 +269,7 @@ public final class Diagnosis {
         return members.collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
     }
 
-    private static String id(GetStatusResponse status) {
+    static String id(GetStatusResponse status) {
         return status.getHeader().getMember();
     }
 
@@ -281,7 +282,7 @@ public final class Diagnosis {
         return and(names) + " " + (names.size() == 1 ? singular : plural);
     }
 
-    private static String and(List<String> all) {
+    static String and(List<String> all) {
         int last = all.size() - 1;
         return last < 1 ? String.join("", all) : String.join(", ", all.subList(0, last)) + " and " + all.get(last);
     }

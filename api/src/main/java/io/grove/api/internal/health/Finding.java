@@ -5,7 +5,7 @@ import java.util.Locale;
 /**
  * Something that is wrong with an ensemble, or worth knowing.
  *
- * @param name the name of the alert for the same condition, which has a section in the runbook
+ * @param name the name of the alert for the same condition, which has a section in the runbook, or of a production check
  * @param severity how much of the ensemble works
  * @param sentence what is wrong, without a full stop
  * @param next what to do next
@@ -30,9 +30,9 @@ public record Finding(String name, Severity severity, String sentence, Next next
     }
 
     /**
-     * A command to type.
+     * The next step.
      *
-     * @param command the command
+     * @param command a command to type, or else what to change
      * @param isAboutEnsemble whether it takes the options of a connection
      */
     public record Next(String command, boolean isAboutEnsemble) {

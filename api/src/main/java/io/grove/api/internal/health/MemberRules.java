@@ -57,14 +57,14 @@ final class MemberRules {
         if (health.getElections() > ELECTIONS_MAX) {
             add(
                     "GroveElectionsOften",
-                    "has seen elections in " + health.getElections() + " different minutes" + lately,
+                    "saw at least " + health.getElections() + " leader elections" + lately,
                     Next.grove("status"));
         }
         long slow = health.getSlowLogSyncs();
         if (slow >= SLOW_SYNCS_MIN && slow * 100 > SLOW_SYNCS_PERCENT_MAX * health.getLogSyncs()) {
             add(
                     "GroveDiskSlow",
-                    "has a slow disk: " + slow + " of " + health.getLogSyncs() + " writes to it took longer than 0.1 s"
+                    "has a slow disk: " + slow + " of " + health.getLogSyncs() + " fsyncs took longer than 0.1 s"
                             + lately,
                     Next.on(id, "iostat -x 1 5"));
         }
@@ -77,9 +77,9 @@ final class MemberRules {
         if (health.getLimitsCount() > 0) {
             String refused = health.getLimitsList().stream()
                     .sorted(Comparator.comparing(LimitReached::getLimit))
-                    .map(limit -> limit.getRefused() + " by the limit " + limit.getLimit())
+                    .map(limit -> limit.getRefused() + " at the limit " + limit.getLimit())
                     .collect(Collectors.joining(", "));
-            add("GroveOverloaded", "refused requests for overload" + lately + ": " + refused, Next.grove("top"));
+            add("GroveOverloaded", "rejected requests as OVERLOADED" + lately + ": " + refused, Next.grove("top"));
         }
     }
 
@@ -87,15 +87,12 @@ final class MemberRules {
         if (health.hasDiskStalled()) {
             add(
                     "GroveDiskStalled",
-                    "has waited for its disk for " + text(health.getDiskStalled()),
+                    "has a stalled disk: a write has been pending for " + text(health.getDiskStalled()),
                     Next.on(id, "dmesg --level=err,warn"));
         }
         long freeMib = health.getDiskFreeBytes() >> 20;
         if (health.hasDiskFreeBytes() && freeMib < DISK_FREE_MIB_MIN) {
-            add(
-                    "GroveDiskFillsUp",
-                    "has only " + freeMib + " MiB free on the disk of its data folder",
-                    Next.on(id, "df -h"));
+            add("GroveDiskFillsUp", "has only " + freeMib + " MiB free on its data volume", Next.on(id, "df -h"));
         }
     }
 
@@ -105,21 +102,21 @@ final class MemberRules {
             boolean hasEnded = remaining.getSeconds() < 0 || remaining.getNanos() < 0;
             add(
                     "GroveCertificateEnds",
-                    "has a certificate that " + (hasEnded ? "has ended" : "ends in " + text(remaining)),
+                    "has a certificate that " + (hasEnded ? "has expired" : "expires in " + text(remaining)),
                     new Next("grove certs renew", false));
         }
         if (health.getSessionsMax() > 0 && status.getSessions() > SESSIONS_SHARE_MAX * health.getSessionsMax()) {
             add(
                     "GroveSessionsNearLimit",
-                    "has " + status.getSessions() + " sessions, and opens none beyond " + health.getSessionsMax(),
+                    "has " + status.getSessions() + " sessions, and sessions.max is " + health.getSessionsMax(),
                     Next.grove("sessions list"));
         }
         long bytesMax = status.getStateBytesMax();
         if (bytesMax > 0 && status.getStateBytes() > STATE_SHARE_MAX * bytesMax) {
             add(
                     "GroveStateNearLimit",
-                    "has a state of " + 100 * status.getStateBytes() / bytesMax + " % of state.bytes.max (" + bytesMax
-                            + " bytes); writes beyond it are refused",
+                    "uses " + 100 * status.getStateBytes() / bytesMax + "% of state.bytes.max (" + bytesMax
+                            + " bytes); writes beyond that limit are rejected",
                     Next.grove("top"));
         }
     }
@@ -129,10 +126,10 @@ final class MemberRules {
         Duration interval = health.getBackupInterval();
         boolean isOld = !health.hasBackupAge() || age.getSeconds() > BACKUP_INTERVALS_MAX * interval.getSeconds();
         if (health.hasBackupInterval() && isOld) {
-            String seen = health.hasBackupAge() ? "has seen no new backup for " + text(age) : "knows of no backup";
+            String seen = health.hasBackupAge() ? "has seen no new backup for " + text(age) : "has found no backup";
             add(
                     "GroveBackupOld",
-                    seen + ", and there should be one every " + text(interval),
+                    seen + ", although one is scheduled every " + text(interval),
                     Next.on(id, "grep event=backup LOG"));
         }
     }

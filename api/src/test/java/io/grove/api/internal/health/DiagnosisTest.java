@@ -51,7 +51,7 @@ class DiagnosisTest {
         answer("m1", "m2", "m3");
         answers.values().forEach(status -> status.setLeader("").setNotReady("no leader"));
 
-        assertThat(outage()).contains("no leader: m1 (m1:1), m2 (m2:1) and m3 (m3:1) know none");
+        assertThat(outage()).contains("no leader: m1 (m1:1), m2 (m2:1) and m3 (m3:1) do not see one");
         assertThat(found()).first().isEqualTo("outage GroveNoLeader");
         assertThat(found()).contains("defect GroveMemberNotReady").hasSize(4);
     }
@@ -82,7 +82,7 @@ class DiagnosisTest {
         of("m1").clearMembers().setNotReady("an ensemble begins when all members answer");
 
         assertThat(outage())
-                .contains("no member that answers takes part in an ensemble: m1 (m1:1) is not ready: an ensemble begins"
+                .contains("no reachable member belongs to an ensemble: m1 (m1:1) is not ready: an ensemble begins"
                         + " when all members answer");
     }
 

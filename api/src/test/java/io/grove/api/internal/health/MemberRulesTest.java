@@ -49,7 +49,7 @@ class MemberRulesTest {
         health.clearBackupAge();
 
         assertThat(found())
-                .containsExactly("GroveBackupOld: m1 knows of no backup, and there should be one every 24 h");
+                .containsExactly("GroveBackupOld: m1 has found no backup, although one is scheduled every 24 h");
     }
 
     @Test
@@ -67,17 +67,17 @@ class MemberRulesTest {
 
         assertThat(found())
                 .containsExactly(
-                        "GroveElectionsOften: m1 has seen elections in 4 different minutes in the last 15 min",
-                        "GroveDiskSlow: m1 has a slow disk: 20 of 1000 writes to it took longer than 0.1 s in the last"
+                        "GroveElectionsOften: m1 saw at least 4 leader elections in the last 15 min",
+                        "GroveDiskSlow: m1 has a slow disk: 20 of 1000 fsyncs took longer than 0.1 s in the last"
                                 + " 15 min",
                         "GroveSnapshotFails: m1 could not write snapshots: 2 failed in the last 15 min",
-                        "GroveOverloaded: m1 refused requests for overload in the last 15 min: 1 by the limit bytes, 5"
-                                + " by the limit requests",
-                        "GroveDiskStalled: m1 has waited for its disk for 12 s",
-                        "GroveDiskFillsUp: m1 has only 100 MiB free on the disk of its data folder",
-                        "GroveCertificateEnds: m1 has a certificate that ends in 3 days",
-                        "GroveSessionsNearLimit: m1 has 95 sessions, and opens none beyond 100",
-                        "GroveBackupOld: m1 has seen no new backup for 30 h, and there should be one every 24 h");
+                        "GroveOverloaded: m1 rejected requests as OVERLOADED in the last 15 min: 1 at the limit bytes,"
+                                + " 5 at the limit requests",
+                        "GroveDiskStalled: m1 has a stalled disk: a write has been pending for 12 s",
+                        "GroveDiskFillsUp: m1 has only 100 MiB free on its data volume",
+                        "GroveCertificateEnds: m1 has a certificate that expires in 3 days",
+                        "GroveSessionsNearLimit: m1 has 95 sessions, and sessions.max is 100",
+                        "GroveBackupOld: m1 has seen no new backup for 30 h, although one is scheduled every 24 h");
         assertThat(MemberRules.findings(status.build())).allSatisfy(finding -> {
             assertThat(finding.severity()).isEqualTo(Finding.Severity.WARNING);
             assertThat(finding.next().command()).isNotBlank();
@@ -93,15 +93,15 @@ class MemberRulesTest {
 
         assertThat(found())
                 .containsExactly(
-                        "GroveCertificateEnds: m1 has a certificate that ends in 20 h",
-                        "GroveBackupOld: m1 has seen no new backup for 40 min, and there should be one every 60 s");
+                        "GroveCertificateEnds: m1 has a certificate that expires in 20 h",
+                        "GroveBackupOld: m1 has seen no new backup for 40 min, although one is scheduled every 60 s");
     }
 
     @Test
     void aCertificateHasEnded() {
         health.setCertificateRemaining(duration(-1, TimeUnit.SECONDS));
 
-        assertThat(found()).containsExactly("GroveCertificateEnds: m1 has a certificate that has ended");
+        assertThat(found()).containsExactly("GroveCertificateEnds: m1 has a certificate that has expired");
     }
 
     @Test
@@ -112,8 +112,8 @@ class MemberRulesTest {
         status.setStateBytes(810);
         assertThat(found())
                 .containsExactly(
-                        "GroveStateNearLimit: m1 has a state of 81 % of state.bytes.max (1000 bytes); writes beyond it"
-                                + " are refused");
+                        "GroveStateNearLimit: m1 uses 81% of state.bytes.max (1000 bytes); writes beyond that limit"
+                                + " are rejected");
     }
 
     @Test

@@ -5,24 +5,31 @@ import io.grove.api.internal.health.Finding.Severity;
 import io.grove.cli.ConnectionOptions;
 import io.grove.cli.GroveCli;
 import io.grove.cli.JsonLine;
+import io.grove.cli.OutputFormat;
 import io.grove.cli.policy.Texts;
 import io.grove.client.internal.EnsembleSurvey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** {@code grove doctor}: says what is wrong with an ensemble, and what to do next. */
 @Command(
         name = "doctor",
         mixinStandardHelpOptions = true,
         description = {
-            "Checks the ensemble, and prints each problem with the next command to run.",
-            "The conditions are those of the alerts for Prometheus; the names are sections of docs/operate/runbook.md.",
-            "If members run different versions, a note on standard error names them; it changes no exit code.",
-            "Exit codes: 0 nothing is wrong; 3 nothing can be written, or no member answers; 5 something else is wrong."
+            "Checks the ensemble, and prints each problem with the next step.",
+            "The health checks match the Prometheus alerts, and docs/operate/runbook.md has a section for each.",
+            "Notes on standard error name mixed versions and unmet production checks; they change no exit code.",
+            "Exit codes: 0 all checks pass; 3 the ensemble accepts no writes, or no member answers; 5 another problem."
         })
 public final class DoctorCommand extends SurveyCommand {
+    @Option(
+            names = "--production",
+            description = "Also requires the production checks to pass: protected ports, named administrators,"
+                    + " backups, tenant limits, heap and disk. Needs the duty observe.")
+    private boolean isProduction;
 
     @Override
     int judge(EnsembleSurvey survey) {
@@ -36,12 +43,26 @@ public final class DoctorCommand extends SurveyCommand {
                 print(finding);
             }
         }
-        if (findings.isEmpty()) {
-            output().remark("grove: nothing is wrong with "
-                    + Texts.count(survey.members().size(), "member"));
-            return 0;
+        if (!findings.isEmpty() && findings.get(0).severity() == Severity.OUTAGE) {
+            return GroveCli.NO_CONNECTION;
         }
-        return findings.get(0).severity() == Severity.OUTAGE ? GroveCli.NO_CONNECTION : GroveCli.DEGRADED;
+        boolean isShown = isProduction || output().format() == OutputFormat.TEXT;
+        List<Finding> unmet = isShown ? survey.production(connection().clientConfig()) : List.of();
+        if (findings.isEmpty()) {
+            output().remark("grove: the health checks pass for "
+                    + Texts.count(survey.members().size(), "member")
+                    + ": leader, replication, disk, load and certificates");
+        }
+        if (unmet.isEmpty()) {
+            output().remark("grove: the production checks pass: ports, administrators, backups, tenants, heap, disk");
+        } else if (isProduction) {
+            unmet.forEach(this::print);
+            return GroveCli.DEGRADED;
+        } else {
+            output().remark("grove: note: unmet production checks ('grove doctor --production' gives the next steps):");
+            unmet.forEach(finding -> output().remark("  " + finding.sentence()));
+        }
+        return findings.isEmpty() ? 0 : GroveCli.DEGRADED;
     }
 
     private void print(Finding finding) {

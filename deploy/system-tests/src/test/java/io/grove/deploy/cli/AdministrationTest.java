@@ -164,9 +164,27 @@ class AdministrationTest {
 
     @Test
     void theDoctorFindsNothing() {
-        assertThat(grove("doctor"))
-                .isEqualTo(new Outcome(0, "", "grove: nothing is wrong with 1 member" + System.lineSeparator()));
+        Outcome outcome = grove("doctor");
+        assertThat(outcome.exitCode()).isZero();
+        assertThat(outcome.out()).isEmpty();
+        assertThat(outcome.err())
+                .startsWith("grove: the health checks pass for 1 member")
+                .contains("unmet production checks", "peer and Raft ports", "no backups");
         assertThat(ok("doctor", "--json")).isEmpty();
+    }
+
+    @Test
+    void anOpenEnsembleFailsTheProductionChecks() {
+        Outcome outcome = grove("doctor", "--production", "--json");
+        assertThat(outcome.exitCode()).isEqualTo(5);
+        assertThat(outcome.out()).contains("\"finding\":\"GroveOpenPort\"", "\"finding\":\"GroveNoBackups\"");
+    }
+
+    @Test
+    void aCredentialThatNeedsASessionChangesNoExitCodeOfTheDoctor() {
+        Outcome outcome = grove("doctor", "--auth=x-token:abc");
+        assertThat(outcome.exitCode()).as("%s", outcome).isZero();
+        assertThat(outcome.err()).contains("not checked", "scheme digest");
     }
 
     @Test

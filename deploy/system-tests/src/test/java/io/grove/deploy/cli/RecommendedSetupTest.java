@@ -48,6 +48,10 @@ class RecommendedSetupTest {
         assertThat(grove(List.of(), "ls", "/")).as("without credentials").isNotZero();
         assertThat(err).contains("AUTH_FAILED");
 
+        assertUnmet(certificate("admin"), "every authenticated client has administrative rights");
+        assertUnmet(List.of(), "GroveNotChecked");
+        assertThat(out).doesNotContain("administrative rights");
+
         administer("apply", "-f", file("policy.yaml"));
         administer("tenant", "add", "billing", "--owner=user:billing", "--bytes=1MiB", "--folder=" + folder);
         administer("user", "rotate", "admin", "--folder=" + folder);
@@ -63,6 +67,12 @@ class RecommendedSetupTest {
             assertThat(err).contains("NO_AUTH");
         }
 
+        await("the first backup")
+                .atMost(TestEnsemble.LONG)
+                .until(() -> grove(certificate("admin"), "doctor", "--production") == 0);
+        assertThat(grove(secret("admin"), "doctor", "--production")).as(out).isZero();
+        assertUnmet(secret("billing"), "GroveNotChecked");
+
         certs("add", "m4", "--host=localhost");
         int peerPort = FreePorts.next();
         start("m4", FreePorts.next() + ":" + peerPort + ":" + FreePorts.next());
@@ -70,23 +80,47 @@ class RecommendedSetupTest {
         assertThat(out).contains("m4");
     }
 
+    @Test
+    void theDoctorFindsWhatSpoilsTheSetup() throws Exception {
+        certs("init", "--cluster=prod", "--members=m1=127.0.0.1:" + clientPort + ":" + twoPorts());
+        GroveServer first = start("m1", "", "--backup.folder=" + file("unmounted"));
+        await().atMost(TestEnsemble.LONG).until(first::isReady);
+        administer("apply", "-f", file("policy.yaml"));
+        administer("tenant", "add", "billing", "--owner=ip:10.1.0.0/16", "--bytes=1000GiB");
+        administer("role", "bind", "admins", "ip:10.2.0.0/16");
+        administer("role", "bind", "admins", "group:k8s/system:serviceaccounts");
+
+        await().atMost(TestEnsemble.LONG)
+                .untilAsserted(() -> assertUnmet(certificate("admin"), "the last scheduled backup failed"));
+
+        assertThat(out)
+                .contains("unmounted", "GroveTenantsOvercommitted", "ip:10.2.0.0/16", "system:serviceaccounts")
+                .doesNotContain("10.1.0.0");
+    }
+
+    private void assertUnmet(List<String> credentials, String finding) {
+        assertThat(grove(credentials, "doctor", "--production")).as(out + err).isEqualTo(5);
+        assertThat(out).contains(finding);
+    }
+
     private static String twoPorts() {
         return FreePorts.next() + ":" + FreePorts.next();
     }
 
     /** Starts a member, with these ports in place of the default ones. */
-    private GroveServer start(String id, String ports) throws Exception {
+    private GroveServer start(String id, String ports, String... moreFlags) throws Exception {
         Path home =
                 Files.createDirectories(folder.resolve(id).resolve("backups")).getParent();
         String settings = Files.readString(folder.resolve(id + ".properties"))
                 .replace("/etc/grove/tls", folder.toString())
                 .replace("/var/lib/grove", home.toString())
                 .replace("4101:4102:4103", ports);
-        List<String> flags = List.of(
+        List<String> flags = new ArrayList<>(List.of(
                 "--config=" + Files.writeString(home.resolve("grove.properties"), settings),
                 "--listen.host=127.0.0.1",
                 "--admin.port=0",
-                "--console.port=" + FreePorts.next());
+                "--console.port=" + FreePorts.next()));
+        flags.addAll(List.of(moreFlags));
         GroveServer member = new GroveServer(ConfigLoader.load(flags).config(), end -> {});
         members.add(member);
         member.start();

@@ -85,7 +85,13 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
     @Override
     public void getStatus(GetStatusRequest request, StreamObserver<GetStatusResponse> observer) {
         String zone = Zones.nameOrNone(request.getZone());
-        GetStatusResponse status = status();
+        Caller caller = Callers.current();
+        MachineState state = services.core().state();
+        // This call is open to anonymous callers even where authentication is required.
+        boolean showsSetup = request.getSetup()
+                && services.core().credentials().refusalOfStranger(caller) == null
+                && state.accessOf(caller).has(Duty.OBSERVE, state.tree());
+        GetStatusResponse status = showsSetup ? status() : own.current();
         observer.onNext(
                 zone.isEmpty()
                         ? status
@@ -121,7 +127,7 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
     }
 
     GetStatusResponse status() {
-        return own.current();
+        return own.current().toBuilder().setSetup(SetupMapping.setup(services)).build();
     }
 
     @Override

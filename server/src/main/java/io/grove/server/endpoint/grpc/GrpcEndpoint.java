@@ -238,7 +238,7 @@ public final class GrpcEndpoint implements AutoCloseable {
                         .proven());
     }
 
-    /** What this member says of itself to any client. */
+    /** What this member says of itself, including the setup that only callers with the duty OBSERVE may see. */
     public GetStatusResponse status() {
         return cluster.status();
     }

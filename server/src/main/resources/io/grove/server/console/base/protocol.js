@@ -69,7 +69,7 @@
  *
  * @typedef {{ severity: string, sentence: string, next?: string }} Finding
  *
- * @typedef {{ members: Member[], findings?: Finding[] }} Ensemble
+ * @typedef {{ members: Member[], findings?: Finding[], production?: Finding[] }} Ensemble
  */
 
 export {};

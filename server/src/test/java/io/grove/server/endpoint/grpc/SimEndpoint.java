@@ -90,6 +90,7 @@ final class SimEndpoint {
                 member.log(),
                 () -> "",
                 List::of,
+                () -> "",
                 noPeers(),
                 alone(member.log(), member.time(), member.time()),
                 Optional::empty,

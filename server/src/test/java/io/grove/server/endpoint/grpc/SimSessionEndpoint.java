@@ -37,6 +37,7 @@ public final class SimSessionEndpoint {
                 node.log(),
                 () -> "",
                 List::of,
+                () -> "",
                 SimEndpoint.noPeers(),
                 SimEndpoint.alone(node.log(), clock, clock),
                 Optional::empty,

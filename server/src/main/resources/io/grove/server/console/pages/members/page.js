@@ -31,9 +31,25 @@ export function MembersPage() {
           .toSorted((one, other) => naturally(one.member ?? "", other.member ?? ""))
           .map((member) => h(MemberCard, { key: member.address, member })),
       ),
+      value.production && h(Production, { unmet: value.production }),
     ],
     h(Charts, null),
     h(Command, { command: "grove status" }),
+  );
+}
+
+/** @param {{ unmet: Finding[] }} properties */
+function Production({ unmet }) {
+  return h(
+    "section",
+    { "aria-labelledby": "production" },
+    h("h2", { id: "production" }, "Production checks"),
+    unmet.length
+      ? unmet.map(({ sentence: text, next }) =>
+          h(Notice, { key: text, kind: "warning" }, h("strong", null, sentence(text)), ` Next: ${next}.`),
+        )
+      : h(Notice, { kind: "good" }, "All production checks pass."),
+    h(Command, { command: "grove doctor --production" }),
   );
 }
 

@@ -1,0 +1,128 @@
+package io.grove.api.internal.health;
+
+import static io.grove.api.internal.health.Diagnosis.id;
+
+import io.grove.api.internal.health.Finding.Next;
+import io.grove.api.internal.health.Finding.Severity;
+import io.grove.api.v1.GetStatusResponse;
+import io.grove.api.v1.MemberSetup;
+import io.grove.api.v1.OpenPort;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The production checklist, for {@code grove doctor} and the console. A check that lacks its facts never passes. */
+public final class ProductionRules {
+    /** The members that each finding applies to, so that equal findings are reported once. */
+    private final Map<Finding, Set<String>> found = new LinkedHashMap<>();
+
+    private ProductionRules() {}
+
+    /** The unmet checks, given the members' answers and the names of the members that gave none. */
+    public static List<Finding> findings(Collection<GetStatusResponse> answers, List<String> silent) {
+        ProductionRules rules = new ProductionRules();
+        answers.stream()
+                .filter(GetStatusResponse::hasSetup)
+                .max(Comparator.comparingLong(GetStatusResponse::getAppliedIndex))
+                .ifPresent(rules::policy);
+        if (!answers.isEmpty()
+                && answers.stream().noneMatch(status -> status.getHealth().hasBackupInterval())) {
+            String next = "set backup.folder, or backup.plan.file if another program takes the backups";
+            rules.add("", "GroveNoBackups", "no backups are scheduled", next);
+        }
+        for (GetStatusResponse status : answers) {
+            status.getOpenPortsList().forEach(port -> rules.port(status, port));
+            if (status.hasSetup()) {
+                rules.resources(status, answers);
+            } else {
+                String why = "not fully checked: you lack the duty observe, or the member runs an earlier version";
+                rules.add(id(status), "GroveNotChecked", why, "ask as an administrator, or upgrade the member");
+            }
+        }
+        silent.forEach(name -> rules.add(name, "GroveNotChecked", "not checked", "run 'grove status'"));
+        return rules.found.keySet().stream().map(rules::withMembers).toList();
+    }
+
+    private Finding withMembers(Finding finding) {
+        String members = Diagnosis.and(List.copyOf(found.getOrDefault(finding, Set.of())));
+        String sentence = (members.isEmpty() ? "" : members + ": ") + finding.sentence();
+        return new Finding(finding.name(), finding.severity(), sentence, finding.next());
+    }
+
+    private void policy(GetStatusResponse status) {
+        List<String> broad = status.getSetup().getBroadAdministratorsList();
+        if (!broad.isEmpty()) {
+            String who = status.getSetup().getAuthenticationRequired() ? "every authenticated client" : "every client";
+            String where = broad.contains("world:anyone") ? "" : " in " + Diagnosis.and(broad);
+            String next = "run 'grove apply -f grove-certs/policy.yaml', or name only administrators in the ACL of"
+                    + " /zookeeper and in roles with duties";
+            add("", "GroveOpenAdministration", who + where + " has administrative rights", next);
+        }
+        long promised = status.getSetup().getTenantBytes();
+        if (promised > status.getStateBytesMax()) {
+            String sentence = "the tenants' byte limits add up to " + mib(promised) + ", but state.bytes.max is "
+                    + mib(status.getStateBytesMax());
+            String next = "lower the limits with 'grove tenant set NAME --bytes SIZE', or raise GROVE_HEAP";
+            add("", "GroveTenantsOvercommitted", sentence, next);
+        }
+    }
+
+    /** On loopback a port needs no encryption, but it needs authentication: every local user reaches it. */
+    private void port(GetStatusResponse status, OpenPort port) {
+        String name = port.getName();
+        if (name.equals("peer") || name.equals("raft")) {
+            open(status, "the peer and Raft ports lack mTLS", "peer.tls.mode=required");
+        } else if (name.equals("admin")) {
+            open(status, "the admin port has no password", "admin.password and admin.tls=true");
+        } else if (name.equals("zookeeper")) {
+            open(status, "the ZooKeeper port has no TLS", "zookeeper.secure.port instead of zookeeper.port");
+        } else if (port.getProtection().equals("none")) {
+            open(status, "the " + name + " port has no TLS", "client.tls.certificate.file and client.tls.key.file");
+        }
+        // The console and the secure ZooKeeper port admit the same callers as the client port.
+        if (name.equals("client") && status.hasSetup() && !status.getSetup().getAuthenticationRequired()) {
+            open(status, "the client port admits anonymous clients", "authentication.required=true");
+        }
+    }
+
+    private void open(GetStatusResponse status, String sentence, String setting) {
+        add(id(status), "GroveOpenPort", sentence, "set " + setting + ", and restart");
+    }
+
+    private void resources(GetStatusResponse status, Collection<GetStatusResponse> all) {
+        MemberSetup setup = status.getSetup();
+        if (!setup.getBackupProblem().isEmpty()) {
+            String next = "check that backup.folder exists and that the member can write to it";
+            add(id(status), "GroveBackupFails", setup.getBackupProblem(), next);
+        }
+        long heap = setup.getHeapBytes();
+        // Garbage collectors report slightly different sizes for the same setting.
+        if (all.stream().anyMatch(other -> heap < 0.85 * other.getSetup().getHeapBytes())) {
+            String more = "raise GROVE_HEAP to the same size on all members, and restart";
+            add(id(status), "GroveHeapTooSmall", "the heap of " + mib(heap) + " is less than other members have", more);
+        }
+        long needed = setup.getDiskNeededBytes();
+        long free = status.getHealth().getDiskFreeBytes();
+        String moreDisk = "enlarge the data volume, or remove other files from it";
+        if (setup.getDiskBytes() < needed) {
+            String sentence = "the data volume has " + mib(setup.getDiskBytes())
+                    + ", but log, snapshots, history and audit records may need " + mib(needed);
+            add(id(status), "GroveDiskTooSmall", sentence, moreDisk);
+        } else if (free < Math.min(needed, setup.getDiskBytes() / 10)) {
+            add(id(status), "GroveDiskTooSmall", "the data volume has only " + mib(free) + " free", moreDisk);
+        }
+    }
+
+    private void add(String member, String name, String sentence, String next) {
+        Finding finding = new Finding(name, Severity.WARNING, sentence, new Next(next, false));
+        found.computeIfAbsent(finding, key -> new TreeSet<>()).add(member);
+    }
+
+    private static String mib(long bytes) {
+        return bytes < 2 << 20 ? bytes + " bytes" : (bytes >> 20) + " MiB";
+    }
+}
