@@ -1,5 +1,9 @@
 package io.grove.tools.tenant;
 
+import static io.grove.cli.ConnectedCommand.await;
+
+import java.util.Set;
+import java.util.HashSet;
 import io.grove.access.AccessEdit;
 import io.grove.access.AccessTable;
 import io.grove.access.Duty;
@@ -38,5 +42,25 @@ final class Omissions {
         } catch (EditRefusedException e) {
             throw new IllegalStateException("the source has sent an inconsistent policy", e);
         }
+    }
+
+    /** The first words of the omissions that concern only the operator and other administrators of both ensembles. */
+    static List<String> ofAdministrators(AccessPolicy source, TenantCalls from, TenantCalls to) {
+        var known = new HashSet<>(await(from.admin().whoAmI()));
+        await(to.admin().policy()).roles().values().stream()
+                .filter(Omissions::isAdministrative)
+                .forEach(role -> known.addAll(role.members()));
+        List<String> beginnings = new ArrayList<>();
+        source.roles().forEach((name, role) -> {
+            if (isAdministrative(role) && known.containsAll(role.members())) {
+                beginnings.add("The role " + name + " ");
+                role.members().forEach(member -> beginnings.add("The " + member.scheme() + " " + member.id() + " "));
+            }
+        });
+        return beginnings;
+    }
+
+    private static boolean isAdministrative(AccessPolicy.Role role) {
+        return role.grants().getOrDefault("/", Set.of()).contains(io.grove.client.Permission.ADMIN);
     }
 }

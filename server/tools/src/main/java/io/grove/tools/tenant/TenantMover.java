@@ -124,7 +124,7 @@ public final class TenantMover implements TenantMoves {
         TenantCopy trial = copy(from, omission -> {});
         AccessPolicy policy = await(from.admin().policy());
         List<String> omissions = Omissions.of(policy, trial);
-        List<String> administrators = administrators(policy, from, to);
+        List<String> administrators = Omissions.ofAdministrators(policy, from, to);
         boolean isLoss = false;
         for (String omission : omissions) {
             boolean isHarmless = administrators.stream().anyMatch(omission::startsWith);
@@ -144,26 +144,6 @@ public final class TenantMover implements TenantMoves {
                     + " and remove the listed roles, or add --leave-behind");
         }
         return new Arrival(trial.znodes(), omissions);
-    }
-
-    /** How the omissions begin that concern only the operator and others who administer both ensembles. */
-    private static List<String> administrators(AccessPolicy source, TenantCalls from, TenantCalls to) {
-        Set<Identity> known = new HashSet<>(await(from.admin().whoAmI()));
-        await(to.admin().policy()).roles().values().stream()
-                .filter(TenantMover::isAdministrative)
-                .forEach(role -> known.addAll(role.members()));
-        List<String> beginnings = new ArrayList<>();
-        source.roles().forEach((name, role) -> {
-            if (isAdministrative(role) && known.containsAll(role.members())) {
-                beginnings.add("The role " + name + " ");
-                role.members().forEach(member -> beginnings.add("The " + member.scheme() + " " + member.id() + " "));
-            }
-        });
-        return beginnings;
-    }
-
-    private static boolean isAdministrative(AccessPolicy.Role role) {
-        return role.grants().getOrDefault("/", Set.of()).contains(Permission.ADMIN);
     }
 
     /** Whether the tenant's part of the policy differs from the copy's, or more stays behind than was listed. */
