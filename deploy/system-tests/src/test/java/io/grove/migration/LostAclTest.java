@@ -35,7 +35,7 @@ final class LostAclTest {
         EmbeddedZooKeeper.setProperties();
     }
 
-    private static final List<ACL> NOBODY = List.of(new ACL(0, Ids.ANYONE_ID_UNSAFE));
+    private static final List<ACL> DENY_ALL = List.of(new ACL(0, Ids.ANYONE_ID_UNSAFE));
 
     @TempDir
     private Path folder;
@@ -90,7 +90,7 @@ final class LostAclTest {
         assertThat(output.toString())
                 .contains("/lost has a lost or empty ACL", "/empty has a lost or empty ACL")
                 .doesNotContain("/kept", "super.digest");
-        assertThat(imported("/lost")).isEqualTo(ImportedState.acl(NOBODY));
+        assertThat(imported("/lost")).isEqualTo(ImportedState.acl(DENY_ALL));
         assertThat(imported("/kept")).isEqualTo(Acl.WORLD_READ);
         assertThat(imported("/")).isEqualTo(Acl.OPEN);
         assertThat(Remarks.aboutMove(SnapshotFile.read(data.resolve("version-2/snapshot.3"))))
@@ -113,7 +113,7 @@ final class LostAclTest {
         assertThat(SnapshotFile.read(folder.resolve("back/version-2/snapshot.2"))
                         .find("/kept")
                         .acl)
-                .isEqualTo(NOBODY);
+                .isEqualTo(DENY_ALL);
     }
 
     @Test

@@ -70,7 +70,7 @@ final class ExportedTree {
     }
 
     private static ForeignZnode znode(Znode znode) {
-        Acl acl = znode.acl().entries().isEmpty() ? ImportedState.NOBODY : znode.acl();
+        Acl acl = znode.acl().entries().isEmpty() ? ImportedState.DENY_ALL : znode.acl();
         return new ForeignZnode(znode.data(), AclMapping.toJute(acl), stat(znode));
     }
 

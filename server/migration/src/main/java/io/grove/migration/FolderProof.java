@@ -134,7 +134,7 @@ record FolderProof(SortedMap<Long, ServerFolder> folders) {
         return servers;
     }
 
-    /** The first tree without a doubt, or else one whose doubt the move reports or is told to ignore. */
+    /** The first tree that passes all checks. If none does, a tree whose problem the move will report. */
     private static ForeignTree soundTree(List<Extent> newest, Consumer<String> progress) throws IOException {
         ServerFolder fallback = newest.get(0).folder();
         for (Extent extent : newest) {

@@ -25,7 +25,7 @@ import org.apache.zookeeper.data.ACL;
  */
 final class ImportedState {
     /** Allows nothing, in Grove and in ZooKeeper, which treats an empty ACL as open. */
-    static final Acl NOBODY = new Acl(List.of(new AclEntry(Identity.ANYONE, 0)));
+    static final Acl DENY_ALL = new Acl(List.of(new AclEntry(Identity.ANYONE, 0)));
 
     private static final ZnodeTree INITIAL = ZnodeTree.initial();
 
@@ -70,7 +70,7 @@ final class ImportedState {
 
     static Acl acl(List<ACL> entries) {
         if (entries.isEmpty()) {
-            return NOBODY;
+            return DENY_ALL;
         }
         return new Acl(entries.stream()
                         .map(entry -> new AclEntry(

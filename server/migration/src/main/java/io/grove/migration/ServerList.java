@@ -55,7 +55,7 @@ final class ServerList {
                 String.join(",", members),
                 "server.N: members on the same hosts, with different ports");
         advice.set(Settings.MEMBER, "m" + self.number(), "myid: differs for each member");
-        advice.set(Settings.DATA, "/var/lib/grove", "an empty directory, not ZooKeeper's");
+        advice.set(Settings.DATA, "/var/lib/grove/data", "an empty directory, not ZooKeeper's");
         clientPort.ifPresent(port -> advice.set(ZooKeeperSettings.PORT, port, "clientPort"));
         if (!bound.isEmpty()) {
             advice.set(Settings.LISTEN_HOST, bound, "clientPortAddress: for all ports; differs per member");
