@@ -371,9 +371,9 @@ class PolicyLifeTest {
             ensemble.stopMember("m2");
             ensemble.stopMember("m3");
 
-            // The read is stale while the member still knows a leader. After a slow start, that outlasts the request.
-            assertThat(ann.call("RemoveMember", "{'id':'m3'}"))
-                    .matches("(?s)(NO_LEADER|REQUEST_TIMEOUT|STALE_READ_REFUSED).*");
+            await().atMost(TestEnsemble.LONG).until(() -> ensemble.status("m1").getLeader().isEmpty());
+
+            assertThat(ann.call("RemoveMember", "{'id':'m3'}")).matches("(?s)(NO_LEADER|REQUEST_TIMEOUT).*");
         }
     }
 }
