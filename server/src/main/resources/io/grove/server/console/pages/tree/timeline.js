@@ -18,7 +18,13 @@ const ENTRIES = 20;
 const ROUNDS = 20;
 
 /** @type {Record<string, string>} */
-const happenings = { create: "created", set: "data set", set_acl: "ACL set", expire_znode: "expired" };
+const happenings = {
+  create: "created",
+  set: "data set",
+  set_acl: "ACL set",
+  reset_acl: "ACL reset",
+  expire_znode: "expired",
+};
 
 /**
  * The changes of a znode that are older than the values in the member's memory.
