@@ -298,6 +298,11 @@ public final class ConnectionOptions {
         return config;
     }
 
+    /** Whether the command sends one write and sets no watches. */
+    boolean isForOneWrite() {
+        return command != null && command.qualifiedName().matches("grove (set|create|add|rm)");
+    }
+
     /** Whether only a session can prove these credentials. */
     static boolean needsSession(ClientConfig config) {
         List<Credential> all = config.identity().credentials();

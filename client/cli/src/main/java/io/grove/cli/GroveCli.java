@@ -10,6 +10,7 @@ import io.grove.client.ClientConfig;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
 import io.grove.client.GroveReader;
+import io.grove.client.internal.Connections;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
@@ -271,7 +272,7 @@ public final class GroveCli implements ClientSource {
     public GroveClient take(ConnectionOptions own) {
         ClientConfig config = own.clientConfig();
         Reachability.require(own.servers(), own.waiting());
-        return Grove.connect(config);
+        return own.isForOneWrite() ? Connections.clientForOneWrite(config) : Grove.connect(config);
     }
 
     @Override

@@ -48,13 +48,13 @@ final class SessionHandshake {
                             .setZone(config.zone()))
                     .build();
         }
-        return ConnectRequest.newBuilder()
-                .setOpen(Open.newBuilder()
-                        .setTimeout(RequestMapping.duration(config.sessionTimeout()))
-                        .setClientName(config.clientName())
-                        .setZone(config.zone())
-                        .putAllLabels(config.identity().labels()))
-                .build();
+        Open.Builder open = Open.newBuilder()
+                .setTimeout(RequestMapping.duration(config.sessionTimeout()))
+                .setClientName(config.clientName())
+                .setZone(config.zone());
+        // Even with an empty map, putAllLabels would load all protobuf descriptors.
+        config.identity().labels().forEach(open::putLabels);
+        return ConnectRequest.newBuilder().setOpen(open).build();
     }
 
     /** Processes the answer to the first frame; returns the session's id. */

@@ -17,6 +17,9 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -26,6 +29,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.net.ServerSocketFactory;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -82,6 +87,23 @@ public final class Channels {
     /** The same for the stream of a session, which the client itself opens again. gRPC would prepare for that, too. */
     public ManagedChannel forStreamTo(MemberAddress member) {
         return open(MemberTarget.connectionTo(member, addresses).disableRetry());
+    }
+
+    /** Connects a socket without gRPC; blocks. Returns the socket itself, or the TLS socket on top of it. */
+    Socket connect(Socket socket, MemberAddress member) throws IOException {
+        List<InetAddress> found = addresses.next(member, List.of(InetAddress.getAllByName(member.host())));
+        socket.connect(new InetSocketAddress(found.get(0), member.port()));
+        socket.setTcpNoDelay(true);
+        if (!(present() instanceof JdkSslContext jdk)) {
+            return socket;
+        }
+        var secured =
+                (SSLSocket) jdk.context().getSocketFactory().createSocket(socket, member.host(), member.port(), true);
+        SSLParameters parameters = new SSLParameters(jdk.cipherSuites().toArray(String[]::new));
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        parameters.setApplicationProtocols(new String[] {"h2"});
+        secured.setSSLParameters(parameters);
+        return secured;
     }
 
     /** The other end of such connections, for the rehearsal of commands. */

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -24,17 +25,27 @@ public final class ThreadLoop implements Loop {
     private static final Logger LOG = LoggerFactory.getLogger(ThreadLoop.class);
     private static final long CHECK_MS = 10;
 
-    private final EventLoop thread = SharedThreads.OF_PROCESS.takeLoop();
+    private final ScheduledExecutorService thread;
     private final AtomicBoolean isStopped = new AtomicBoolean();
     private final Set<ManagedChannel> channels = ConcurrentHashMap.newKeySet();
     private volatile Consumer<Throwable> defects = defect -> {};
 
+    public ThreadLoop() {
+        this(SharedThreads.OF_PROCESS.takeLoop());
+    }
+
+    /** On this thread, which ends with the loop. If it is not one of Netty, gRPC's threads serve the connections. */
+    public ThreadLoop(ScheduledExecutorService thread) {
+        this.thread = thread;
+    }
+
     /** A connection that uses this thread, and ends with the loop at the latest. */
     public ManagedChannel open(NettyChannelBuilder builder) {
-        ManagedChannel channel = builder.executor(this)
-                .eventLoopGroup(thread)
-                .channelType(Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class)
-                .build();
+        if (thread instanceof EventLoop shared) {
+            builder.eventLoopGroup(shared)
+                    .channelType(Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class);
+        }
+        ManagedChannel channel = builder.executor(this).build();
         channels.removeIf(ManagedChannel::isTerminated);
         channels.add(channel);
         return channel;
@@ -92,10 +103,12 @@ public final class ThreadLoop implements Loop {
      */
     private void leaveAfterChannels() {
         channels.removeIf(channel -> channel.shutdownNow().isTerminated());
-        if (channels.isEmpty()) {
+        if (!channels.isEmpty()) {
+            Future<?> unused = thread.schedule(this::leaveAfterChannels, CHECK_MS, TimeUnit.MILLISECONDS);
+        } else if (thread instanceof EventLoop) {
             SharedThreads.OF_PROCESS.leaveLoop();
         } else {
-            Future<?> unused = thread.schedule(this::leaveAfterChannels, CHECK_MS, TimeUnit.MILLISECONDS);
+            thread.shutdownNow();
         }
     }
 
