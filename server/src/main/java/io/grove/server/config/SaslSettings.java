@@ -31,7 +31,7 @@ public final class SaslSettings {
             "DEFAULT",
             "(?s).+",
             "rules, separated by spaces",
-            "[Rules](../operate/sasl.md#names-of-principals) that map principals to short names, as in"
+            "[Rules](../operate/sasl.md#principal-names) that map principals to short names, as in"
                     + " `auth_to_local`."));
 
     private SaslSettings() {}

@@ -65,7 +65,7 @@ public final class Settings {
             "replace.lost.members",
             "false",
             "Lets this member rejoin automatically after [losing its data"
-                    + " directory](../operate/recovery.md#a-lost-data-folder)."));
+                    + " directory](../operate/recovery.md#a-lost-data-directory)."));
     public static final Setting<String> KUBERNETES_API = ROWS.add(matching(
             "kubernetes.api",
             "",
@@ -164,7 +164,7 @@ public final class Settings {
             0,
             600_000,
             "How long a new leader keeps the sessions of clients that have not reconnected after [an"
-                    + " outage](../operate/membership.md#members-that-move)."));
+                    + " outage](../operate/membership.md#members-with-changing-ip-addresses)."));
     public static final Setting<Long> SESSION_RUSH_GRACE = ROWS.add(duration(
             "session.rush.grace",
             "1m",
@@ -339,14 +339,14 @@ public final class Settings {
             "|[\\w.-]*\\*[\\w.-]*",
             "a host name with one *, such as *-peer.example.com, or empty",
             "Host name pattern for each member's [permanent"
-                    + " address](../operate/membership.md#members-that-move), which other members try first."
+                    + " address](../operate/membership.md#members-with-changing-ip-addresses), which other members try first."
                     + " `*` is the first label of the member's host name."));
     public static final Setting<Long> REJOIN_READY_DELAY = ROWS.add(duration(
             "rejoin.ready.delay",
             "0s",
             0,
             600_000,
-            "How long `/readyz` fails after a member [rejoins](../operate/membership.md#members-that-move) a"
+            "How long `/readyz` fails after a member [rejoins](../operate/membership.md#members-with-changing-ip-addresses) a"
                     + " running ensemble. It already serves clients."));
     public static final Setting<Long> KEEP_ALIVE =
             ROWS.add(duration("keepalive", "10s", 1_000, 600_000, "Idle time after which a connection is probed."));
@@ -420,7 +420,7 @@ public final class Settings {
 
     public static final Setting<Optional<Path>> BACKUP_FOLDER = ROWS.add(optionalFolder(
             "backup.folder",
-            "An existing directory for [scheduled backups](../operate/backup.md#backups-by-schedule), on a"
+            "An existing directory for [scheduled backups](../operate/backup.md#scheduled-backups), on a"
                     + " different disk from `data`. Empty: no backups."));
     public static final Setting<Long> BACKUP_INTERVAL = ROWS.add(duration(
             "backup.interval",
@@ -433,7 +433,7 @@ public final class Settings {
     public static final Setting<Optional<Path>> BACKUP_PLAN_FILE = ROWS.add(file(
             "backup.plan.file",
             "File with the interval, in seconds, of [backups by another"
-                    + " program](../operate/backup.md#backups-by-another-program), whose age this member then"
+                    + " program](../operate/backup.md#backups-by-an-external-job), whose age this member then"
                     + " reports. The file may be missing."));
 
     public static final Setting<Boolean> AUDIT_ENABLED = ROWS.add(yesOrNo(

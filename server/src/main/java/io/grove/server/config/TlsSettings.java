@@ -20,7 +20,7 @@ public final class TlsSettings {
     public static final Setting<Optional<Path>> CLIENT_TLS_CERTIFICATE_FILE = ROWS.add(file(
             "client.tls.certificate.file",
             "The certificate chain presented to clients, in [any supported"
-                    + " format](../operate/tls.md#forms-of-files). If set, the client port accepts only TLS."));
+                    + " format](../operate/tls.md#file-formats). If set, the client port accepts only TLS."));
     public static final Setting<Optional<Path>> CLIENT_TLS_KEY_FILE =
             ROWS.add(file("client.tls.key.file", "The certificate's private key. It may be the same file."));
     public static final Setting<Optional<Path>> CLIENT_TLS_KEY_PASSWORD_FILE = ROWS.add(file(

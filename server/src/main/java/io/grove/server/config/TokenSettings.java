@@ -9,7 +9,7 @@ public final class TokenSettings {
 
     public static final Setting<Optional<Path>> ISSUERS_FILE = ROWS.add(ValueForms.file(
             "jwt.issuers.file",
-            "File with the [token issuers](../operate/tokens.md#the-file-of-issuers) that this member accepts."));
+            "File with the [token issuers](../operate/tokens.md#the-issuers-file) that this member accepts."));
     public static final Setting<Long> KEYS_REFRESH_INTERVAL = ROWS.add(ValueForms.duration(
             "jwt.keys.refresh.interval",
             "5m",
