@@ -236,7 +236,7 @@ public final class Newcomer implements AutoCloseable {
             boolean isAnswerOfNewMembers = learn(answers);
             if (step instanceof Step.Begin begin) {
                 if (listensFirst() && !hasListened()) {
-                    notice.set("its data directory is empty, and it waits in case an existing ensemble calls it");
+                    notice.set("its data directory is empty, and it listens for calls from an existing ensemble");
                     pause(PAUSE_MIN_MS);
                 } else if (begin.equals(before)) {
                     begin(begin, answers);
@@ -269,7 +269,7 @@ public final class Newcomer implements AutoCloseable {
         if (isFirst && rules.entry() == Entry.WAIT) {
             throw new StartRefusedException(
                     Reason.NOT_INITIALISED,
-                    "all data directories are empty, and this member may not start a new ensemble:"
+                    "the data directories of all members are empty, and this member may not start a new ensemble:"
                             + " that needs bootstrap=true, and 1, 3 or 5 members");
         }
         LOG.info("event=ensemble_bootstrap member={}: creating a new ensemble", self.id());
