@@ -50,6 +50,7 @@
         <include>client/examples/*/*.sh</include>
         <include>client/go/examples/service/main.go</include>
         <include>client/python/examples/*.py</include>
+        <include>client/scenarios/*.json</include>
         <include>client/typescript/example/*.ts</include>
         <include>deploy/*/README.md</include>
         <include>deploy/helm/grove/values.yaml</include>
