@@ -32,7 +32,7 @@ PLACEHOLDERS = {
 # Where the output may name any member.
 VARIES = {"first-steps": r"\(lead\w+\)|\bm\d", "renew-certificates": r"subject=CN=m\d", "back-up": r"^member +m\d"}
 # Commands print such a line only when they are slow.
-PROGRESS = re.compile(r"(waiting for|replaying) the history")
+PROGRESS = re.compile(r"[Ww]aiting for |replaying the history")
 
 TIMEOUT_SECONDS = 120
 # Output that is about to be rewritten may never match.
