@@ -119,7 +119,7 @@ class FullVolumeTest {
     void theFilesOfADivergedMemberStay() throws Exception {
         Quarantine.begin(data(), "another digest");
 
-        startOnFullVolume("differed");
+        startOnFullVolume("diverged from");
 
         assertThat(snapshots()).hasSize(2);
         assertThat(history()).isNotEmpty();

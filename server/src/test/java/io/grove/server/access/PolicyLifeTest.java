@@ -371,7 +371,8 @@ class PolicyLifeTest {
             ensemble.stopMember("m2");
             ensemble.stopMember("m3");
 
-            await().atMost(TestEnsemble.LONG).until(() -> ensemble.status("m1").getLeader().isEmpty());
+            await().atMost(TestEnsemble.LONG)
+                    .until(() -> ensemble.status("m1").getLeader().isEmpty());
 
             assertThat(ann.call("RemoveMember", "{'id':'m3'}")).matches("(?s)(NO_LEADER|REQUEST_TIMEOUT).*");
         }

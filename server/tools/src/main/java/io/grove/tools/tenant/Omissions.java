@@ -2,8 +2,6 @@ package io.grove.tools.tenant;
 
 import static io.grove.cli.ConnectedCommand.await;
 
-import java.util.Set;
-import java.util.HashSet;
 import io.grove.access.AccessEdit;
 import io.grove.access.AccessTable;
 import io.grove.access.Duty;
@@ -15,7 +13,9 @@ import io.grove.tree.Identity;
 import io.grove.tree.Permission;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Finds what a move leaves behind. The command does this itself, because members of earlier versions list less. */
 final class Omissions {
