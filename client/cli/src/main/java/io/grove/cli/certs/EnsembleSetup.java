@@ -3,6 +3,7 @@ package io.grove.cli.certs;
 import io.grove.cli.certs.CertsException.Reason;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -13,6 +14,7 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,10 +23,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param cluster the name of the ensemble
  * @param members the entries of the setting {@code members}
- * @param password protects the admin port; all members share it, so that one scrape job reaches them
+ * @param settings the template of a member's settings
  * @param joins whether the last member joins the others, which run already
  */
-public record EnsembleSetup(String cluster, List<String> members, String password, boolean joins) {
+public record EnsembleSetup(String cluster, List<String> members, String settings, boolean joins) {
     private static final String ID = "[\\w-]{1,63}";
 
     /** The setup of a new ensemble. It rejects what a member would reject, and overwrites no file. */
@@ -38,16 +40,22 @@ public record EnsembleSetup(String cluster, List<String> members, String passwor
             CertificateFolder.refuseExisting(settingsFile(folder, member), advice);
         }
         require(Set.of(1, 3, 5).contains(members.size()), "an ensemble starts with 1, 3 or 5 members");
-        return new EnsembleSetup(cluster, members, UUID.randomUUID().toString(), false);
+        // All members share the admin port's password, so that one scrape job reaches them.
+        String settings = template("member.properties")
+                .replace("@PASSWORD@", UUID.randomUUID().toString());
+        return new EnsembleSetup(cluster, members, settings, false);
     }
 
     /** The setup in a directory's settings files, with one more member; null if there are no such files. */
     public static @Nullable EnsembleSetup join(CertificateFolder folder, String id, String host) throws CertsException {
         List<String> members = new ArrayList<>();
         Properties settings = new Properties();
+        String template = "";
         for (String name : Files.exists(folder.file("")) ? folder.names() : List.<String>of()) {
-            try (InputStream in = Files.newInputStream(settingsFile(folder, name))) {
-                settings.load(in);
+            try {
+                String text = Files.readString(settingsFile(folder, name));
+                settings.load(new StringReader(text));
+                template = template.isEmpty() ? asTemplate(text, name) : template;
             } catch (NoSuchFileException ofAClient) {
                 continue;
             } catch (IOException | IllegalArgumentException e) {
@@ -63,7 +71,16 @@ public record EnsembleSetup(String cluster, List<String> members, String passwor
             return null;
         }
         add(members, id + "=" + (host.matches("[^\\[]*:.*") ? "[" + host + "]" : host));
-        return new EnsembleSetup(cluster, members, settings.getProperty("admin.password", ""), true);
+        return new EnsembleSetup(cluster, members, template, true);
+    }
+
+    /** A new member gets an existing member's settings, so that it keeps what the operator has changed. */
+    private static String asTemplate(String settings, String id) {
+        return settings.replaceAll("(?<=member |tls/)" + Pattern.quote(id) + "(?=,|\\.crt|\\.key)", "@MEMBER@")
+                .replaceAll("(?m)^\\h*member\\h*[=:].*", "member=@MEMBER@")
+                .replaceAll("(?m)^\\h*members\\h*[=:](?:.*\\\\\\R)*.*", "members=@MEMBERS@")
+                .replaceAll("(?m)^\\h*join\\h*[=:].*", "join=@JOIN@")
+                .replaceAll("(?m)^\\h*(?=(zone|restore\\.file|bootstrap)\\h*[=:])", "#");
     }
 
     /** Adds {@code ID=HOST}, and returns whether it has replaced an earlier member at the same address. */
@@ -92,26 +109,30 @@ public record EnsembleSetup(String cluster, List<String> members, String passwor
     public String write(CertificateFolder folder, String directory) throws CertsException {
         List<String> fresh = joins ? List.of(members.get(members.size() - 1)) : members;
         for (String member : fresh) {
-            String settings = fill("member.properties", member).replace("@JOIN@", String.valueOf(joins));
-            CertificateFolder.write(settingsFile(folder, member), settings, CertificateFolder.SECRET);
+            String own = settings.contains("@JOIN@") ? settings : settings + "\njoin=@JOIN@\n";
+            CertificateFolder.write(settingsFile(folder, member), fill(own, member), CertificateFolder.SECRET);
         }
         if (!joins) {
-            CertificateFolder.write(folder.file("policy.yaml"), fill("policy.yaml", ""), CertificateFolder.PUBLIC);
+            CertificateFolder.write(
+                    folder.file("policy.yaml"), fill(template("policy.yaml"), ""), CertificateFolder.PUBLIC);
         }
-        return fill(joins ? "join.txt" : "start.txt", fresh.get(0)).replace("@DIRECTORY@", directory);
+        return fill(template(joins ? "join.txt" : "start.txt"), fresh.get(0)).replace("@DIRECTORY@", directory);
     }
 
-    private String fill(String template, String member) throws CertsException {
-        try (InputStream in = Objects.requireNonNull(EnsembleSetup.class.getResourceAsStream(template))) {
-            return new String(in.readAllBytes(), StandardCharsets.US_ASCII)
-                    .replace("@CLUSTER@", cluster)
-                    .replace("@MEMBER@", member.replaceFirst("=.*", ""))
-                    .replace("@PEER@", member.replaceFirst(".*=(.*):\\d+(:\\d+):\\d+", "$1$2"))
-                    .replace("@MEMBERS@", String.join(",", members))
-                    .replace("@SERVERS@", String.join(",", members).replaceAll(ID + "=([^,]*)(:\\d+){2}", "$1"))
-                    .replace("@PASSWORD@", password);
+    private String fill(String template, String member) {
+        return template.replace("@CLUSTER@", cluster)
+                .replace("@MEMBER@", member.replaceFirst("=.*", ""))
+                .replace("@PEER@", member.replaceFirst(".*=(.*):\\d+(:\\d+):\\d+", "$1$2"))
+                .replace("@MEMBERS@", String.join(",", members))
+                .replace("@SERVERS@", String.join(",", members).replaceAll(ID + "=([^,]*)(:\\d+){2}", "$1"))
+                .replace("@JOIN@", String.valueOf(joins));
+    }
+
+    private static String template(String name) throws CertsException {
+        try (InputStream in = Objects.requireNonNull(EnsembleSetup.class.getResourceAsStream(name))) {
+            return new String(in.readAllBytes(), StandardCharsets.US_ASCII);
         } catch (IOException e) {
-            throw new CertsException(Reason.UNUSABLE, "the template " + template + " can't be read: " + e.getMessage());
+            throw new CertsException(Reason.UNUSABLE, "the template " + name + " can't be read: " + e.getMessage());
         }
     }
 }

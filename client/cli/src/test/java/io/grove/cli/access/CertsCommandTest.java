@@ -128,6 +128,27 @@ class CertsCommandTest {
     }
 
     @Test
+    void aLaterMemberKeepsTheOperatorsChangesButNotAnotherMembersIdentity() throws Exception {
+        folder = temporary.resolve("prod");
+        assertThat(grove("init", "--cluster=prod", "--members=m1=h1")).isZero();
+        Path first = folder.resolve("m1.properties");
+        String edited = Files.readString(first)
+                .replace("#zookeeper.secure", "zookeeper.secure")
+                .replace("join=false", "zone = east");
+        Files.writeString(first, edited.replace("\n", "\r\n"));
+
+        assertThat(grove("add", "m4", "--host=h4")).isZero();
+
+        assertThat(settings("m4"))
+                .containsEntry("zookeeper.secure.port", "4105")
+                .containsEntry("member", "m4")
+                .containsEntry("join", "true")
+                .containsEntry("client.tls.key.file", "/etc/grove/tls/m4.key")
+                .containsEntry("client.tls.certificate.file", "/etc/grove/tls/m4.crt")
+                .doesNotContainKey("zone");
+    }
+
+    @Test
     void aConfigurationThatNoMemberAcceptsIsRejectedBeforeAnyFileIsWritten() throws Exception {
         folder = temporary.resolve("prod");
         assertFails(1, "not a valid cluster name", "init", "--cluster=my prod", "--members=m1=h1");
