@@ -3,11 +3,13 @@ package io.grove.cli.admin;
 import io.grove.cli.GroveCli;
 import io.grove.cli.JsonLine;
 import io.grove.cli.Listing;
+import io.grove.cli.OutputFormat;
 import io.grove.client.MemberStatus;
 import io.grove.client.internal.EnsembleSurvey;
 import io.grove.client.internal.EnsembleSurvey.Entry;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -62,7 +64,21 @@ public final class StatusCommand extends SurveyCommand {
                             .orElseGet(() -> unasked(member)));
         }
         listing.end();
-        survey.answers().forEach(this::remarkOpenPorts);
+        if (output().format() == OutputFormat.TEXT && !hasProtectedPorts(survey)) {
+            survey.answers().forEach(this::remarkOpenPorts);
+        }
+    }
+
+    /** Members also list TLS ports that require authentication. Only the production checks can tell these apart. */
+    private boolean hasProtectedPorts(EnsembleSurvey survey) {
+        List<String> protections = survey.answers().stream()
+                .flatMap(status -> status.openPorts().stream())
+                .map(port -> port.protection())
+                .distinct()
+                .toList();
+        return protections.equals(List.of("encryption"))
+                && survey.production(connection().clientConfig()).stream()
+                        .noneMatch(finding -> finding.name().matches("GroveOpenPort|GroveNotChecked"));
     }
 
     /** The ports that other machines can reach. */
