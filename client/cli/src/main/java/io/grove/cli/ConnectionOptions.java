@@ -45,7 +45,8 @@ public final class ConnectionOptions {
             names = "--servers",
             paramLabel = "HOST:PORT,...",
             description = "The members to connect to. A root (chroot) may follow, as in a:4101,b:4101/billing; znode"
-                    + " paths are then relative to it. Default: $GROVE_SERVERS, or " + DEFAULT_SERVERS,
+                    + " paths are then relative to it. With this option, the current context is not used. Default:"
+                    + " $GROVE_SERVERS, or " + DEFAULT_SERVERS,
             converter = Servers.class)
     private @Nullable Supplier<ClientConfig> servers;
 
@@ -88,7 +89,9 @@ public final class ConnectionOptions {
     @Option(
             names = "--auth-file",
             paramLabel = "FILE",
-            description = "A file with credentials, one per line. Default: $GROVE_AUTH_FILE")
+            description =
+                    "A file with credentials, one per line. They add to a context's certificate, and do not replace"
+                            + " it. Default: $GROVE_AUTH_FILE")
     private @Nullable Path credentialsFile;
 
     @Mixin

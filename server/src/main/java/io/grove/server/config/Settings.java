@@ -256,7 +256,7 @@ public final class Settings {
             1,
             1_000_000,
             "Maximum requests in flight on this member. Further requests fail with OVERLOADED. Clients [share"
-                    + " it fairly](../operate/overload.md): none can hold more than remains free."));
+                    + " it fairly](../operate/overload.md), so one client cannot take all of it."));
     public static final Setting<Integer> BYTES_IN_FLIGHT_MAX = ROWS.add(HeapShare.REQUESTS.limit(
             "bytes.in.flight.max", 128 << 10, "Maximum total size of requests in flight, shared in the same way."));
     public static final Setting<Integer> WRITES_IN_FLIGHT_MAX =
@@ -271,7 +271,7 @@ public final class Settings {
     public static final Setting<Integer> OUTBOXES_BYTES_MAX = ROWS.add(HeapShare.OUTBOXES.limit(
             "outboxes.bytes.max",
             128 << 10,
-            "Maximum data queued for all clients. No client can hold more than remains free."));
+            "Maximum data queued for all clients. One client can take at most half of it."));
     public static final Setting<Integer> WATCHES_MAX =
             ROWS.add(count("watches.max", "100000", 1, 10_000_000, "Maximum watches per session stream."));
     public static final Setting<Integer> WATCHES_BYTES_MAX = ROWS.add(HeapShare.WATCHES.limit(

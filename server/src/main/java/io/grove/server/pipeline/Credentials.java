@@ -39,8 +39,8 @@ public final class Credentials {
     /** The refusal of a caller who has not authenticated, where that is required. */
     public static final Refusal REQUIRED = Refusal.of(
             RefusalReason.AUTH_FAILED,
-            "this member requires authentication: use a user's secret, a token, a certificate, SASL, or a digest"
-                    + " identity that is bound to a role");
+            "this member requires authentication, and the credentials are missing or wrong: give a user's secret, a"
+                    + " token, a certificate, SASL, or a digest identity that is bound to a role");
 
     /** The end of a stream whose token has expired. */
     public static final Refusal EXPIRED =

@@ -36,8 +36,8 @@ import picocli.CommandLine.Option;
             "  mixed             9 gets to 1 set",
             "  mixed-50          1 get to 1 set",
             "  multi             commits a check and two sets",
-            "  watch             waits for an event of a znode that all clients watch; the",
-            "                    last one to wait sets it",
+            "  watch             all clients watch one znode, which is set again when every",
+            "                    client has received the event",
             "  session           opens a session on a connection of its own, closes it",
             "  lock              acquires a lock that all clients want, and releases it"
         })

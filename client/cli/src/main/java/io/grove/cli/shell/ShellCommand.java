@@ -35,7 +35,7 @@ import picocli.CommandLine.TypeConversionException;
             "All commands share one session, so an ephemeral znode lives until the shell exits.",
             "Quotes, backslashes and comments work as in a POSIX shell; nothing is expanded.",
             "A script from a file or pipe stops at the first failing command, and returns its exit code.",
-            "A script's line is read literally if that gives a valid command, so that JSON needs no quotes."
+            "Without --posix, scripts keep backslashes and inner quotes as they are, so JSON needs no quoting."
         })
 public final class ShellCommand extends ConnectedCommand {
     @Option(names = "--posix", description = "Applies POSIX quoting to every line of a script.")

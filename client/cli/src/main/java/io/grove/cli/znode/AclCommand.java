@@ -13,8 +13,9 @@ import picocli.CommandLine.Mixin;
         name = "acl",
         description = {
             "Reads and sets access control lists (ACLs).",
-            "An ACL is a comma-separated list of SCHEME:ID:PERMISSIONS. The permissions are r(ead), w(rite), c(reate"
-                    + " children), d(elete children) and a(dmin). world:anyone is every client; auth: is every identity"
+            "An ACL is a comma-separated list of SCHEME:ID:PERMISSIONS. The permissions are r (read), w (write),"
+                    + " c (create children), d (delete children) and a (admin)."
+                    + " world:anyone is every client; auth: is every identity"
                     + " that you have proven; user:NAME is a user from 'grove user add'; digest:USER:HASH is a user"
                     + " with a password; x509:SUBJECT is a certificate; jwt:ISSUER/SUBJECT is a token; sasl:NAME is a"
                     + " SASL user; ip:ADDRESS[/BITS] is a network."

@@ -17,7 +17,8 @@ import picocli.CommandLine.Parameters;
                     + " the subtree concurrently.",
             "ACLs, versions and sequence numbers are kept. Below feature level 2, versions restart, and a parent that"
                     + " must skip many sequence numbers appears before the rest.",
-            "Zxids and TTLs restart. Quotas and watches stay at the old path. If interrupted, repeat the command."
+            "The znodes get new zxids, and their TTLs restart. Quotas and watches stay at the old path. If the command"
+                    + " is interrupted, repeat it."
         })
 public final class MvCommand extends ClientCommand {
     @Parameters(index = "0", paramLabel = "FROM", description = "The znode.")
