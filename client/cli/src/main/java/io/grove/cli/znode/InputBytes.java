@@ -19,26 +19,30 @@ public final class InputBytes {
     private static final int BYTES_MAX = 64 << 20;
 
     private static final Path INPUT = Path.of("/dev/stdin");
+    private static final int FILE_TYPE = 0xf000;
+    private static final int FIFO = 0x1000;
 
     private InputBytes() {}
 
     /**
-     * Rejects input that is waiting for a command that will not read it. Input that the parent process may share, as in
-     * a {@code while read} loop or under ssh, may be meant for another command, so it causes at most a warning.
+     * Rejects input that is meant for a command that will not read it. Input that the parent process may share, as in a
+     * {@code while read} loop or under ssh, may be meant for another command, so it causes at most a warning.
      */
     static void requireNoInput(CommandSpec command, Output output) {
         String message = "this command does not read standard input; use '--file -' to store it";
         try {
-            if (!hasInput(command) || new FileInputStream(FileDescriptor.in).available() == 0 || Terminals.isInput()) {
+            if (!hasInput(command) || Terminals.isInput()) {
                 return;
             }
             long parent =
                     ProcessHandle.current().parent().map(ProcessHandle::pid).orElse(0L);
             Path parentInput = Path.of("/proc/" + parent + "/fd/0");
-            if (Files.exists(parentInput) && !Files.isSameFile(INPUT, parentInput)) {
+            boolean isOwn = Files.exists(parentInput) && !Files.isSameFile(INPUT, parentInput);
+            boolean isWaiting = new FileInputStream(FileDescriptor.in).available() > 0;
+            if (isOwn && (isWaiting || (isPipe(command) && hasWriterBeside(parent)))) {
                 throw new ParameterException(command.commandLine(), message);
             }
-            if (!Files.isRegularFile(INPUT)) {
+            if (isWaiting && !Files.isRegularFile(INPUT)) {
                 output.remark("grove: warning: " + message + ", or '</dev/null' to silence this warning");
             }
         } catch (IOException e) {
@@ -46,14 +50,34 @@ public final class InputBytes {
         }
     }
 
+    /** Whether another child of the parent writes to this process's input, as in a shell's pipeline. */
+    private static boolean hasWriterBeside(long parent) {
+        return ProcessHandle.of(parent).stream()
+                .flatMap(ProcessHandle::children)
+                .anyMatch(sibling -> isInput(Path.of("/proc/" + sibling.pid() + "/fd/1")));
+    }
+
+    /** Whether standard input is a pipe, however slow its writer is. */
+    private static boolean isPipe(CommandSpec command) {
+        try {
+            return hasInput(command) && ((Integer) Files.getAttribute(INPUT, "unix:mode") & FILE_TYPE) == FIFO;
+        } catch (IOException | UnsupportedOperationException e) {
+            return false;
+        }
+    }
+
+    private static boolean isInput(Path file) {
+        try {
+            return Files.isSameFile(INPUT, file);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     /** If standard input is closed, its descriptor goes to the first file that the JVM opens. */
     private static boolean hasInput(CommandSpec command) {
-        try {
-            return !((ClientSource) command.root().userObject()).isSessionShared()
-                    && !Files.isSameFile(INPUT, Path.of(System.getProperty("java.home"), "lib", "modules"));
-        } catch (IOException e) {
-            return true;
-        }
+        return !((ClientSource) command.root().userObject()).isSessionShared()
+                && !isInput(Path.of(System.getProperty("java.home"), "lib", "modules"));
     }
 
     /** Reads a file, or the standard input if its name is {@code -}. What is wrong with it is a usage error. */

@@ -35,8 +35,8 @@ final class WriteArguments {
             throw new ParameterException(
                     spec.commandLine(), "missing DATA; use '--file -' to store standard input, or '' to store no data");
         }
-        if (bytes.length == 0 && String.valueOf(file).equals("-")) {
-            output.warning("standard input is empty, so " + path + " will be empty");
+        if (bytes.length == 0 && file != null) {
+            output.warning("the input is empty, so " + path + " will be empty");
         }
         return bytes;
     }

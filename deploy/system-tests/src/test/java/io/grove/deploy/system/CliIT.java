@@ -67,6 +67,24 @@ class CliIT {
     }
 
     @Test
+    void inputFromASlowProducerIsNotIgnoredAndALoopKeepsItsInput() throws Exception {
+        assumeTrue(Files.exists(Path.of("/proc/self/fd")), "needs /proc");
+        String script = """
+                coproc silent { read -r; }
+                "$0" create /late "$1" <&"${silent[0]}"
+                echo "exit code $?"
+                echo >&"${silent[1]}"
+                printf '%s\\n' a b | while read -r name; do "$0" create "/loop-$name" "$1"; done
+                """;
+        String servers = "--servers=" + ensemble.layout().clientAddresses();
+        String grove = Distribution.launcher().script().toString();
+
+        Distribution.Outcome outcome = Distribution.run(new ProcessBuilder("bash", "-c", script, grove, servers));
+
+        assertThat(outcome.out().lines()).as("%s", outcome).containsExactly("exit code 2", "/loop-a", "/loop-b");
+    }
+
+    @Test
     void outputForProgramsIsOneObjectPerLine() throws Exception {
         assertExit(grove("create", "/for-programs", "x"), 0);
 
