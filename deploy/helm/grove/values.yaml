@@ -231,6 +231,8 @@ restore:
 monitoring:
   # Whether to create a ServiceMonitor for the Prometheus operator.
   serviceMonitor: false
+  # A secret with the keys username and password. The metrics then require this password, and the ServiceMonitor sends it.
+  secret: ""
   # Whether to create a PrometheusRule with the alerts. One is enough for all ensembles that a Prometheus monitors.
   alerts: false
   # Whether to create a ConfigMap with the dashboard, which Grafana's sidecar finds by the label grafana_dashboard.

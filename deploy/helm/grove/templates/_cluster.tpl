@@ -127,7 +127,7 @@ that use it, the chart can't see the cluster, so these checks pass.
 {{- $claims := dict "restore.from" (include "grove.restoreClaim" .) "backup.claim" (ternary .Values.backup.claim "" (not (empty .Values.backup.schedule))) -}}
 {{- $account := .Values.serviceAccount.create | ternary "" (include "grove.serviceAccount" .) -}}
 {{- /* A parent chart may create them in the same step. */ -}}
-{{- $isNeeded := and .Chart.IsRoot (or .Values.superuser.secret .Values.tls.secret .Values.image.pullSecrets $account (compact (values $claims))) -}}
+{{- $isNeeded := and .Chart.IsRoot (or .Values.superuser.secret .Values.monitoring.secret .Values.tls.secret .Values.image.pullSecrets $account (compact (values $claims))) -}}
 {{- if $isNeeded -}}{{- if include "grove.seesCluster" . -}}
   {{- if $account -}}{{- if not (lookup "v1" "ServiceAccount" .Release.Namespace $account) -}}
     {{- fail (printf "serviceAccount.create is false, but namespace %s has no service account %s: create it first." .Release.Namespace $account) -}}
@@ -146,6 +146,7 @@ that use it, the chart can't see the cluster, so these checks pass.
   {{- if and .Values.superuser.secret (or .Values.policy (include "grove.isNew" .)) -}}
     {{- include "grove.checkSecret" (list . "superuser.secret" .Values.superuser.secret "GROVE_AUTH") -}}
   {{- end -}}
+  {{- include "grove.checkSecret" (list . "monitoring.secret" .Values.monitoring.secret "username" "password") -}}
   {{- if .Values.tls.enabled -}}
     {{- include "grove.checkSecret" (list . "tls.secret" .Values.tls.secret "tls.crt" "tls.key" "ca.crt") -}}
   {{- end -}}

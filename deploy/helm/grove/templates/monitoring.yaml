@@ -16,6 +16,11 @@ spec:
   endpoints:
     - port: admin
       path: /metrics
+      {{- with .Values.monitoring.secret }}
+      basicAuth:
+        username: {name: {{ quote . }}, key: username}
+        password: {name: {{ quote . }}, key: password}
+      {{- end }}
       relabelings:
         # The alerts find members that answer no scrape by the name of their job.
         - targetLabel: job

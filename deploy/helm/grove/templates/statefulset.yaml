@@ -144,6 +144,11 @@ spec:
             - name: GROVE_BOOTSTRAP_CLOSED_PATH
               value: {{ . }}
             {{- end }}
+            {{- with .Values.monitoring.secret }}
+            - name: GROVE_ADMIN_PASSWORD
+              valueFrom:
+                secretKeyRef: {name: {{ quote . }}, key: password}
+            {{- end }}
             {{- if .Values.zoneLabel }}
             - name: GROVE_ZONE
               {{- with get (include "grove.texts" .Values.nodeSelector | fromYaml) .Values.zoneLabel }}
