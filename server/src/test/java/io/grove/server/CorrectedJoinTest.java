@@ -124,7 +124,10 @@ class CorrectedJoinTest {
         ensemble.awaitReady();
         ensemble.stopMember("m2");
 
-        assertThatThrownBy(() -> join("m4")).hasMessageContaining("empty the directory to join");
+        // The directory may hold the only copy of an ensemble's data, so the member still starts.
+        join("m4");
+
+        assertThatThrownBy(this::add).hasMessageContaining("empty data directory");
     }
 
     @Test

@@ -177,15 +177,15 @@ public final class Newcomer implements AutoCloseable {
                 && !HostPort.parse(self.peerAddress()).isLoopback();
     }
 
-    /** After a restart: rejects a join that cannot succeed, and requests a vote that was lost with the folder. */
-    public void resume() throws StartRefusedException {
+    /** After a restart: warns of a join that cannot succeed, and requests a vote that was lost with the folder. */
+    public void resume() {
         boolean isSoleFounder = log.folders().keySet().equals(Set.of(self.id()));
         int members = log.folder().lastMembers().size();
         if (rules.entry() == Entry.JOIN && isSoleFounder && members <= 1) {
-            throw new StartRefusedException(
-                    Reason.NOT_EMPTY,
-                    "join=true, but the data directory holds a one-member ensemble from an earlier start without join:"
-                            + " empty the directory to join, or set join=false to keep its data");
+            LOG.warn(
+                    "event=join_ignored member={}: the data directory holds a one-member ensemble, which this member"
+                            + " keeps serving; to join another ensemble, start it with an empty directory",
+                    self.id());
         }
         if (rules.returnsAlone() && log.folder().hadVote()) {
             settled.complete(null);
