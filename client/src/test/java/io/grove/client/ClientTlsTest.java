@@ -92,7 +92,8 @@ class ClientTlsTest {
     void saysThatTheMemberIsNotTrusted() throws Exception {
         start(certificates.serving(ClientAuth.NONE));
 
-        assertRefused(trusting("stranger-ca"), "presents a certificate that this client does not accept");
+        assertRefused(
+                trusting("stranger-ca"), "presents a certificate that this client does not accept: no trusted CA");
     }
 
     @Test

@@ -88,9 +88,11 @@ public record StreamEnd(GroveException error, String cluster) {
 
     /** The same, with the name of the member. */
     public StreamEnd at(MemberAddress member) {
+        // The client words its own failures as predicates, and members send sentences.
+        boolean isPredicate = error.reason() == Reason.REQUEST_TIMEOUT || error.reason() == Reason.TLS_FAILED;
         return new StreamEnd(new GroveException(
                 error.reason(),
-                "member " + member + " " + error.getMessage(),
+                "member " + member + (isPredicate ? " " : ": ") + error.getMessage(),
                 GroveException.Facts.of(error.metadata())));
     }
 

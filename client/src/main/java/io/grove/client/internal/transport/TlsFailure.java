@@ -37,7 +37,8 @@ final class TlsFailure {
                 return "uses plaintext on this port, but this client is configured for TLS";
             }
             if (cause instanceof CertificateException) {
-                return "presents a certificate that this client does not accept: " + message;
+                return "presents a certificate that this client does not accept: "
+                        + (message.startsWith("PKIX path building") ? "no trusted CA has signed it" : message);
             }
             if (cause instanceof SSLException && message.equals(ALERT + EXPIRED)) {
                 return "rejects this client's certificate, which has expired";
