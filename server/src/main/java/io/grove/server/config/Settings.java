@@ -339,14 +339,16 @@ public final class Settings {
             "|[\\w.-]*\\*[\\w.-]*",
             "a host name with one *, such as *-peer.example.com, or empty",
             "Host name pattern for each member's [permanent"
-                    + " address](../operate/membership.md#members-with-changing-ip-addresses), which other members try first."
+                    + " address](../operate/membership.md#members-with-changing-ip-addresses), which other"
+                    + " members try first."
                     + " `*` is the first label of the member's host name."));
     public static final Setting<Long> REJOIN_READY_DELAY = ROWS.add(duration(
             "rejoin.ready.delay",
             "0s",
             0,
             600_000,
-            "How long `/readyz` fails after a member [rejoins](../operate/membership.md#members-with-changing-ip-addresses) a"
+            "How long `/readyz` fails after a member"
+                    + " [rejoins](../operate/membership.md#members-with-changing-ip-addresses) a"
                     + " running ensemble. It already serves clients."));
     public static final Setting<Long> KEEP_ALIVE =
             ROWS.add(duration("keepalive", "10s", 1_000, 600_000, "Idle time after which a connection is probed."));

@@ -5,7 +5,7 @@ import java.util.Locale;
 /**
  * Something that is wrong with an ensemble, or worth knowing.
  *
- * @param name the name of the alert for the same condition, which has a section in the runbook, or of a production check
+ * @param name the name of a production check, or of the alert for the same condition, as in the runbook
  * @param severity how much of the ensemble works
  * @param sentence what is wrong, without a full stop
  * @param next what to do next

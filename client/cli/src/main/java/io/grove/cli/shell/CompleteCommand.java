@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 
 /**
  * {@code grove complete}: the scripts of {@code grove completion} run it for paths and contexts, and those of earlier
- * releases at each Tab. It prints one candidate per line: quoted for bash, else after {@code =} (finished) or {@code +}.
+ * releases at each Tab. It prints a candidate per line: quoted for bash, else after {@code =} (finished) or {@code +}.
  */
 @Command(name = "complete", hidden = true, description = "Used by the scripts of 'grove completion'.")
 final class CompleteCommand extends BaseCommand {
