@@ -160,7 +160,7 @@ class RestoreTest {
             group.kill("n1");
             group.restoreFrom = backup("backup", old);
 
-            assertRefused(group, Reason.NOT_EMPTY, "empty folders only");
+            assertRefused(group, Reason.NOT_EMPTY, "a restore needs an empty directory");
 
             group.restoreFrom = null;
             group.start("n1", false);
@@ -189,7 +189,7 @@ class RestoreTest {
 
             group.kill("n2");
             group.restoreFrom = backup("other", States.after(old, new Command.Barrier()));
-            assertThatThrownBy(() -> group.join("n2")).hasMessageContaining("empty folders only");
+            assertThatThrownBy(() -> group.join("n2")).hasMessageContaining("a restore needs an empty directory");
         }
     }
 
