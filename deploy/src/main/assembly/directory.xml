@@ -66,6 +66,7 @@
       <outputDirectory>monitoring</outputDirectory>
       <excludes>
         <exclude>check</exclude>
+        <exclude>README.md</exclude>
       </excludes>
     </fileSet>
     <fileSet>
@@ -77,13 +78,6 @@
       <outputDirectory/>
       <includes>
         <include>openapi.json</include>
-      </includes>
-    </fileSet>
-    <fileSet>
-      <directory>${project.basedir}/../client/examples/python</directory>
-      <outputDirectory>examples/python</outputDirectory>
-      <includes>
-        <include>README.md</include>
       </includes>
     </fileSet>
     <fileSet>
