@@ -37,8 +37,9 @@ final class TlsFailure {
                 return "uses plaintext on this port, but this client is configured for TLS";
             }
             if (cause instanceof CertificateException) {
-                return "presents a certificate that this client does not accept: "
-                        + (message.startsWith("PKIX path building") ? "no trusted CA has signed it" : message);
+                boolean isUntrusted = message.matches("(?s)PKIX path building.*|.*signature check failed");
+                String why = isUntrusted ? "no trusted CA has signed it" : message.replaceFirst("^PKIX.*tion: ", "");
+                return "presents a certificate that this client does not accept: " + why;
             }
             if (cause instanceof SSLException && message.equals(ALERT + EXPIRED)) {
                 return "rejects this client's certificate, which has expired";

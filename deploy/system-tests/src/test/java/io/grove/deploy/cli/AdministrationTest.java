@@ -89,7 +89,7 @@ class AdministrationTest {
         }
 
         assertThat(grove("rm", "-r", "/large").err())
-                .contains("NOT_EMPTY", "/large", "11012 znodes", "10000 at most", "--in-parts");
+                .contains("NOT_EMPTY", "/large", "11012 znodes", "at most 10000", "--in-parts");
         assertThat(grove("rm", "-r", "--in-parts", "--version", "7", "/large").err())
                 .contains("BAD_VERSION", "is 0, not 7");
         assertThat(grove("rm", "-r", "--in-parts", "/").err()).contains("BAD_ARGUMENTS");

@@ -223,7 +223,7 @@ class CopiesTest {
         assertThat(ann.run("cp", "-r", "/mixed", "/mixed2", "--json").err())
                 .contains("INCOMPLETE", "quota of /mixed", "/mixed/ttl", "/mixed/locks/e", "empty containers");
         assertThat(ann.run("cp", "-r", "/mixed", "file:" + folder.resolve("f")).err())
-                .contains("lists: /mixed/secret", "quotas: /mixed", "/mixed/ttl");
+                .contains("files: /mixed/secret", "quotas are not copied to files: /mixed", "/mixed/ttl");
     }
 
     @Test

@@ -268,7 +268,7 @@ class TenantMoveTest {
         GroveClient stranger = Grove.connect(source.config().withSessionTimeout(Duration.ofSeconds(4)));
         try (stranger) {
             DistributedLock.Held held = new DistributedLock(stranger, "/teams/often/lock").acquire(TestEnsemble.LONG);
-            for (String step : List.of("Ending", "Copying", "Discarding", "Verifying", "Serving")) {
+            for (String step : List.of("Closing", "Copying", "Discarding", "Verifying", "Serving")) {
                 assertThatThrownBy(() -> move("often", step)).as(step).isInstanceOf(CancellationException.class);
                 assertThatThrownBy(() -> source.tree().set("/teams/often", null))
                         .hasMessageContaining("has left");
