@@ -89,23 +89,25 @@ public final class EventLoops implements AutoCloseable {
     }
 
     /** Makes a gRPC server use these threads. */
-    public NettyServerBuilder serve(NettyServerBuilder builder) {
+    public NettyServerBuilder serve(NettyServerBuilder builder, ConnectionLimit limit) {
         return builder.bossEventLoopGroup(accepting)
                 .workerEventLoopGroup(serving)
-                .channelType(channelType())
+                .channelFactory(() -> listener(limit))
                 .withChildOption(ChannelOption.RECVBUF_ALLOCATOR, new OneBuffer());
     }
 
     /** A server of any other protocol that uses these threads. */
-    public ServerBootstrap server() {
+    public ServerBootstrap server(ConnectionLimit limit) {
         return new ServerBootstrap()
                 .group(accepting, serving)
-                .channel(channelType())
+                .channelFactory(() -> listener(limit))
                 .childOption(ChannelOption.RECVBUF_ALLOCATOR, new OneBuffer());
     }
 
-    private static Class<? extends ServerChannel> channelType() {
-        return Epoll.isAvailable() ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
+    private static ServerChannel listener(ConnectionLimit limit) {
+        ServerChannel listener = Epoll.isAvailable() ? new EpollServerSocketChannel() : new NioServerSocketChannel();
+        listener.pipeline().addLast(limit);
+        return listener;
     }
 
     /** The thread that runs the current call, which is that of its connection. */

@@ -18,9 +18,11 @@ import org.slf4j.LoggerFactory;
  *
  * @param requests those that are being read and parsed
  * @param answers those that the network has not taken yet
+ * @param connections limits the number of connections
  * @param meters counts the connections that had to give way
  */
-public record NetworkBuffers(BufferBudget requests, BufferBudget answers, ServerMeters meters) {
+public record NetworkBuffers(
+        BufferBudget requests, BufferBudget answers, ConnectionLimit connections, ServerMeters meters) {
     // Operators know the logger by this name.
     private static final Logger LOG = LoggerFactory.getLogger("io.grove.server.endpoint.Transit");
 
@@ -39,6 +41,7 @@ public record NetworkBuffers(BufferBudget requests, BufferBudget answers, Server
         return new NetworkBuffers(
                 new BufferBudget(Overload.BYTES, Math.max(least, HeapShare.TRANSIT.bytes()), patienceMs, ticker),
                 new BufferBudget(Overload.OUTBOX, Math.max(least, heap / 4), patienceMs, ticker),
+                new ConnectionLimit(ConnectionLimit.maxOfProcess(heap), ticker, meters),
                 meters);
     }
 

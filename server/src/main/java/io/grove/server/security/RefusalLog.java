@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * Logs why connections or passwords were refused. Each reason of each address is logged at once, and then less and less
  * often, so that others cannot fill the log. Thread-safe.
  */
-final class RefusalLog {
+public final class RefusalLog {
     private static final Logger LOG = LoggerFactory.getLogger(RefusalLog.class);
     private static final int REASONS_MAX = 100;
     private static final int REASON_CHARS_MAX = 500;
@@ -30,12 +30,12 @@ final class RefusalLog {
         private int count;
     }
 
-    RefusalLog(Ticker ticker) {
+    public RefusalLog(Ticker ticker) {
         this.ticker = ticker;
     }
 
     /** Logs an event with the address or host of the other side, and the reason, unless it did so recently. */
-    void log(String event, Object other, String reason) {
+    public void log(String event, Object other, String reason) {
         // Certificates contain whatever their owner wants.
         String line = reason.replaceAll("[\\p{Cntrl}\"]", "?");
         String shown = line.substring(0, Math.min(REASON_CHARS_MAX, line.length()));
@@ -46,7 +46,7 @@ final class RefusalLog {
     }
 
     /** How often this was not logged since the last time; -1 if it should not be logged now. */
-    private synchronized int silentlyBefore(String what) {
+    public synchronized int silentlyBefore(String what) {
         long now = ticker.nanos();
         if (silences.size() >= REASONS_MAX) {
             silences.values().removeIf(silence -> now - silence.begin > LONGEST_NS);
@@ -68,7 +68,7 @@ final class RefusalLog {
     }
 
     /** An address without the port, which is another one for each connection. */
-    static Object host(SocketAddress address) {
+    public static Object host(SocketAddress address) {
         return address instanceof InetSocketAddress known && known.getAddress() != null
                 ? known.getAddress().getHostAddress()
                 : address;

@@ -127,7 +127,7 @@ public final class GrpcEndpoint implements AutoCloseable {
         NettyServerBuilder builder = builder(config, credentials(tls, json, buffers, config));
         interceptors.forEach(builder::intercept);
         all.forEach(builder::addService);
-        this.server = loops.serve(builder)
+        this.server = loops.serve(builder, buffers.connections())
                 .addTransportFilter(limits)
                 .addService(LateParsing.of(health.getHealthService()))
                 .addService(LateParsing.of(new MoveGrpcService(services, calls, backups)))
@@ -192,8 +192,7 @@ public final class GrpcEndpoint implements AutoCloseable {
                 .decompressorRegistry(RequestBytes.LEFT_COMPRESSED)
                 .maxInboundMessageSize(messageBytesMax(config))
                 .maxInboundMetadataSize(HEADERS_BYTES_MAX)
-                // Connections without calls are not limited, see ClientLimits. Clients open new ones when they need
-                // them.
+                // ClientLimits does not count connections without calls. Clients open new ones when they need them.
                 .maxConnectionIdle(CONNECTION_IDLE_MINUTES, TimeUnit.MINUTES)
                 .keepAliveTime(keepAliveMs, TimeUnit.MILLISECONDS)
                 .keepAliveTimeout(keepAliveMs, TimeUnit.MILLISECONDS)

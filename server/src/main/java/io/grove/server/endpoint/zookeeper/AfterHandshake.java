@@ -4,13 +4,9 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandshakeCompletionEvent;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Gives its place to the connection once TLS has said who the client is; nothing else comes before that. */
 final class AfterHandshake extends ChannelInboundHandlerAdapter {
-    private static final Logger LOG = LoggerFactory.getLogger(AfterHandshake.class);
-
     private final EndpointContext endpoint;
 
     AfterHandshake(EndpointContext endpoint) {
@@ -35,9 +31,6 @@ final class AfterHandshake extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
-        LOG.info(
-                "event=zookeeper_client_refused client={} reason={}",
-                context.channel().remoteAddress(),
-                failure.toString());
+        endpoint.connections().logRefusal(context.channel(), failure.toString());
     }
 }

@@ -1,14 +1,22 @@
 package io.grove.server.endpoint.zookeeper;
 
+import io.grove.server.security.RefusalLog;
+import io.grove.server.time.Ticker;
+import io.grpc.netty.shaded.io.netty.channel.Channel;
+import java.net.SocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The connections that are open, and what has gone through all that there were. Thread-safe. */
 final class Connections {
+    private static final Logger LOG = LoggerFactory.getLogger(Connections.class);
+
     /** More are not counted. */
     private static final int NAMESPACES_MAX = 1_000;
 
@@ -18,6 +26,20 @@ final class Connections {
     private final Map<String, LongAdder> quotaRefusals = new ConcurrentHashMap<>();
     private final LongAdder rejected = new LongAdder();
     private final ReadOnlyAdmission readOnlyAdmission = new ReadOnlyAdmission();
+    private final RefusalLog refusals;
+
+    Connections(Ticker ticker) {
+        refusals = new RefusalLog(ticker);
+    }
+
+    /** Logs why a connection is closed, with decreasing frequency for each address and reason. */
+    void logRefusal(Channel channel, String reason) {
+        SocketAddress client = channel.remoteAddress();
+        int before = refusals.silentlyBefore(RefusalLog.host(client) + reason);
+        if (before >= 0) {
+            LOG.info("event=zookeeper_client_refused client={} reason={} not_logged_before={}", client, reason, before);
+        }
+    }
 
     /** A connection was closed at once, because its address has too many. */
     void rejected() {

@@ -312,7 +312,7 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void refuse(String reason) {
-        LOG.info("event=zookeeper_client_refused client={} reason={}", channel.remoteAddress(), reason);
+        endpoint.connections().logRefusal(channel, reason);
         answers.end();
     }
 

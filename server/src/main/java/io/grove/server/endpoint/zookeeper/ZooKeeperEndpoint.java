@@ -22,17 +22,13 @@ import java.util.List;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Listens for clients of ZooKeeper, in plain text, with TLS, or both. */
 public final class ZooKeeperEndpoint implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(ZooKeeperEndpoint.class);
-
     private final EndpointServices services;
     private final @Nullable EndpointTls tls;
     private final EventLoops loops = new EventLoops();
-    private final Connections connections = new Connections();
+    private final Connections connections;
     private final Workers wordWorker = new Workers("grove-words", 1);
     private final Workers parsers = LargeRequests.threads("grove-decode");
     private final HttpCommands commands;
@@ -47,6 +43,7 @@ public final class ZooKeeperEndpoint implements AutoCloseable {
     public ZooKeeperEndpoint(EndpointServices services, NetworkBuffers buffers, @Nullable EndpointTls tls) {
         this.services = services;
         this.tls = tls;
+        connections = new Connections(services.ticker());
         commands = new HttpCommands(services, connections);
         endpoint = new EndpointContext(
                 services,
@@ -106,7 +103,7 @@ public final class ZooKeeperEndpoint implements AutoCloseable {
                 }
             }
         };
-        ChannelFuture binding = loops.server()
+        ChannelFuture binding = loops.server(endpoint.buffers().connections())
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.SO_KEEPALIVE, true)
                 .childHandler(accepting)
@@ -127,11 +124,8 @@ public final class ZooKeeperEndpoint implements AutoCloseable {
         boolean isWelcome = max == 0 || count <= max;
         if (!isWelcome) {
             connections.rejected();
-            LOG.info(
-                    "event=zookeeper_client_refused client={} reason=\"its address has {} connections already,"
-                            + " see connections.per.address.max\"",
-                    channel.remoteAddress(),
-                    max);
+            connections.logRefusal(
+                    channel, "\"its address has " + max + " connections already, see connections.per.address.max\"");
         }
         return isWelcome;
     }

@@ -4,6 +4,10 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.grove.differential.WireConnection;
 import io.grove.server.testing.TestEnsemble;
 import java.io.ByteArrayOutputStream;
@@ -26,6 +30,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** Input that is not ZooKeeper's protocol ends its own connection, and affects no other. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -123,6 +128,31 @@ final class BadInputTest {
     private static int error(DataInputStream in) throws IOException {
         ByteBuffer answer = ByteBuffer.wrap(in.readNBytes(in.readInt()));
         return answer.getInt(4 + 8); // Behind the number of the request and a zxid.
+    }
+
+    @Test
+    void aRejectedClientThatKeepsReconnectingDoesNotFillTheLog() throws IOException {
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        log.start();
+        Logger logger = (Logger) LoggerFactory.getLogger(Connections.class.getPackageName());
+        logger.setLevel(Level.INFO);
+        logger.addAppender(log);
+        try {
+            for (int i = 0; i < 50; i++) {
+                try (Socket socket = connect()) {
+                    new DataOutputStream(socket.getOutputStream()).writeInt(-77);
+                    readToEnd(socket);
+                }
+            }
+        } finally {
+            logger.detachAppender(log);
+            logger.setLevel(null);
+        }
+
+        assertThat(log.list)
+                .map(ILoggingEvent::getFormattedMessage)
+                .filteredOn(line -> line.startsWith("event=zookeeper_client_refused client=/127.0.0.1:"))
+                .hasSizeBetween(1, 10);
     }
 
     @Test

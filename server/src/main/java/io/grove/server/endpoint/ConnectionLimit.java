@@ -1,0 +1,74 @@
+package io.grove.server.endpoint;
+
+import com.sun.management.UnixOperatingSystemMXBean;
+import io.grove.server.metrics.ServerMeters;
+import io.grove.server.request.Overload;
+import io.grove.server.security.RefusalLog;
+import io.grove.server.time.Ticker;
+import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.grpc.netty.shaded.io.netty.channel.ChannelHandler.Sharable;
+import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
+import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
+import java.lang.management.ManagementFactory;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.Future;
+
+/**
+ * Limits the connections of all client ports together, so that a leak leaves file descriptors and heap for the log and
+ * for other members. It handles the listening sockets, and closes a connection as soon as it is accepted. Thread-safe.
+ */
+@Sharable
+public final class ConnectionLimit extends ChannelInboundHandlerAdapter {
+    private static final int HEAP_BYTES_EACH = 32 << 10;
+
+    /** An address may hold this many times the free connections, so the last ones go to addresses that have few. */
+    private static final int TIMES_FREE_MAX = 8;
+
+    private final ServerMeters meters;
+    private final RefusalLog log;
+    private final Map<Object, Integer> countByAddress = new HashMap<>();
+    private long free;
+
+    ConnectionLimit(long max, Ticker ticker, ServerMeters meters) {
+        this.free = max;
+        this.meters = meters;
+        this.log = new RefusalLog(ticker);
+    }
+
+    /** The number of connections that fit in this heap, and in seven eighths of the unused file descriptors. */
+    static long maxOfProcess(long heapBytes) {
+        long files = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+                ? unix.getMaxFileDescriptorCount() - unix.getOpenFileDescriptorCount()
+                : 0;
+        return Math.min(heapBytes / HEAP_BYTES_EACH, files > 0 ? files - files / 8 : Long.MAX_VALUE);
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext listener, Object accepted) {
+        Channel client = (Channel) accepted;
+        Object address = RefusalLog.host(client.remoteAddress());
+        if (enter(address)) {
+            Future<?> unused = client.closeFuture().addListener(closed -> leave(address));
+            listener.fireChannelRead(client);
+        } else {
+            meters.overloaded(Overload.CONNECTIONS.label());
+            log.log("connection_rejected", address, "too many connections for the heap or the open file limit");
+            client.unsafe().closeForcibly(); // It has no event loop yet, which close() would need.
+        }
+    }
+
+    private synchronized boolean enter(Object address) {
+        if (countByAddress.getOrDefault(address, 0) >= TIMES_FREE_MAX * free) {
+            return false;
+        }
+        countByAddress.merge(address, 1, Integer::sum);
+        free--;
+        return true;
+    }
+
+    private synchronized void leave(Object address) {
+        countByAddress.computeIfPresent(address, (same, count) -> count == 1 ? null : count - 1);
+        free++;
+    }
+}
