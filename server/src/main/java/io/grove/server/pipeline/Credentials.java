@@ -85,8 +85,9 @@ public final class Credentials {
     }
 
     /** Lets an attempt that an endpoint has examined itself wait for its turn, like a password. */
-    public CompletableFuture<Proof> paced(PasswordGuard.Origin origin, String what, Caller claimed, boolean isRight) {
-        return inTurn(passwords.admit(origin, what, claimed, isRight));
+    public CompletableFuture<Proof> paced(
+            PasswordGuard.Origin origin, String user, String what, Caller claimed, boolean isRight) {
+        return inTurn(passwords.admit(origin, user, what, claimed, isRight));
     }
 
     private CompletableFuture<Proof> inTurn(Verdict verdict) {

@@ -32,6 +32,7 @@ public final class Negotiation {
     /** The user or principal that the client claims to be, if this member knows it. */
     private String claimed = "";
 
+    private String givenName = "";
     private String failure = "the token is malformed";
 
     /** The outcome of a token. */
@@ -62,6 +63,11 @@ public final class Negotiation {
 
     Negotiation(Mechanisms mechanisms) {
         this.mechanisms = mechanisms;
+    }
+
+    /** The user or principal that the client has named, known or not. It may be a mistyped password: never log it. */
+    public String givenName() {
+        return givenName;
     }
 
     /** Takes the client's next token, which may be any bytes. */
@@ -121,6 +127,7 @@ public final class Negotiation {
             if (callback instanceof RealmCallback realm) {
                 realm.setText(realm.getDefaultText());
             } else if (callback instanceof NameCallback name) {
+                givenName = name.getDefaultName();
                 password = mechanisms.password(name.getDefaultName());
                 claimed = password == null ? "" : name.getDefaultName();
                 failure = password == null ? "there is no such user" : "the password of " + claimed + " is wrong";
@@ -128,6 +135,7 @@ public final class Negotiation {
                 asked.setPassword(password.toCharArray());
             } else if (callback instanceof AuthorizeCallback authorize) {
                 String own = authorize.getAuthenticationID();
+                givenName = own;
                 claimed = isKerberos ? mechanisms.nameOf(own) : own;
                 failure = own + " asks to act as another user";
                 authorize.setAuthorized(own.equals(authorize.getAuthorizationID()));

@@ -1,6 +1,7 @@
 package io.grove.server.security;
 
 import io.grove.server.time.Ticker;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -14,6 +15,9 @@ import java.util.concurrent.TimeUnit;
  * a delay nor a refusal says whether it is right.
  *
  * <p>Addresses that have never given a right password also share a second pace, against guessers with many addresses.
+ *
+ * <p>Each SASL user has separate paces, so that one team's wrong password does not delay other teams. Names are hashed
+ * into groups whether or not the user exists, so a delay does not reveal that either.
  *
  * <p>Not thread-safe.
  */
@@ -31,20 +35,21 @@ final class GuessPace {
     static final long WAIT_MAX_MS = 8_000;
 
     private static final int ADDRESSES_MAX = 10_000;
+    private static final int GROUPS = 256;
     private static final long EACH_NANOS = TimeUnit.MILLISECONDS.toNanos(EACH_MS);
     private static final long FREE_NANOS = (AT_ONCE - 1) * EACH_NANOS;
 
     private final Ticker ticker;
 
-    /** For each address, the time when its wrong passwords no longer count. */
+    /** For each address and group, the time when its wrong passwords no longer count. */
     private final Map<String, Long> paidNanos = recent();
 
     private final Set<String> familiar = Collections.newSetFromMap(recent());
-    private long sharedPaidNanos;
+    private final long[] sharedPaidNanos = new long[GROUPS];
 
     GuessPace(Ticker ticker) {
         this.ticker = ticker;
-        this.sharedPaidNanos = ticker.nanos();
+        Arrays.fill(sharedPaidNanos, ticker.nanos());
     }
 
     private static <V> Map<String, V> recent() {
@@ -57,11 +62,13 @@ final class GuessPace {
     }
 
     /** The milliseconds that an attempt has to wait; empty if it gets no turn, and then it changes nothing. */
-    OptionalLong turn(String address, boolean isRight) {
+    OptionalLong turn(String address, String user, boolean isRight) {
+        int group = user.isEmpty() ? 0 : 1 + Math.floorMod(user.hashCode(), GROUPS - 1);
+        String key = address + " " + group;
         long now = ticker.nanos();
         boolean isShared = !familiar.contains(address);
-        long ownDebt = Math.max(0, paidNanos.getOrDefault(address, now) - now);
-        long sharedDebt = isShared ? Math.max(0, sharedPaidNanos - now) : 0;
+        long ownDebt = Math.max(0, paidNanos.getOrDefault(key, now) - now);
+        long sharedDebt = isShared ? Math.max(0, sharedPaidNanos[group] - now) : 0;
         long waitNanos = Math.max(0, Math.max(ownDebt, sharedDebt) - FREE_NANOS);
         if (waitNanos > TimeUnit.MILLISECONDS.toNanos(WAIT_MAX_MS)) {
             return OptionalLong.empty();
@@ -69,9 +76,9 @@ final class GuessPace {
         if (isRight) {
             familiar.add(address);
         } else {
-            paidNanos.put(address, now + ownDebt + EACH_NANOS);
+            paidNanos.put(key, now + ownDebt + EACH_NANOS);
             if (isShared) {
-                sharedPaidNanos = now + sharedDebt + EACH_NANOS / SHARED_FACTOR;
+                sharedPaidNanos[group] = now + sharedDebt + EACH_NANOS / SHARED_FACTOR;
             }
         }
         return OptionalLong.of(TimeUnit.NANOSECONDS.toMillis(waitNanos));

@@ -87,7 +87,7 @@ public final class PasswordGuard {
         Caller proven = found.orElse(Caller.ANONYMOUS);
         boolean isRight = isDigest ? proven.isSuper() : found.isPresent();
         Verdict verdict =
-                decide(origin.caller().address(), origin.connection(), isDigest ? "super.digest" : scheme, isRight);
+                decide(origin.caller().address(), "", origin.connection(), isDigest ? "super.digest" : scheme, isRight);
         if (verdict.outcome() == Outcome.WRONG) {
             listener.accept(origin.caller().with(proven), origin.session());
             return found.isPresent() && verdict.waitMs() == 0 ? new Verdict(Outcome.TOLERATED, 0, proven) : verdict;
@@ -101,25 +101,27 @@ public final class PasswordGuard {
      * @param secret the name of the setting with the password, for the log
      */
     public Verdict admit(String address, String secret, boolean isRight) {
-        return decide(address, null, secret, isRight);
+        return decide(address, "", null, secret, isRight);
     }
 
     /**
      * The same for a client of a session, whose failures are also recorded with the name that it has tried.
      *
+     * @param user the name that the client has given; the attempt waits only for wrong passwords of that name
      * @param what for the log
      * @param claimed the identities that the attempt gives if it is right
      */
-    public Verdict admit(Origin origin, String what, Caller claimed, boolean isRight) {
-        Verdict verdict = decide(origin.caller().address(), null, what, isRight);
+    public Verdict admit(Origin origin, String user, String what, Caller claimed, boolean isRight) {
+        Verdict verdict = decide(origin.caller().address(), user, null, what, isRight);
         if (verdict.outcome() == Outcome.WRONG) {
             listener.accept(origin.caller().with(claimed), origin.session());
         }
         return verdict.passes() ? new Verdict(Outcome.ACCEPTED, verdict.waitMs(), claimed) : verdict;
     }
 
-    private Verdict decide(String address, @Nullable Connection connection, String secret, boolean isRight) {
-        OptionalLong waitMs = turn(address, connection, isRight);
+    private Verdict decide(
+            String address, String user, @Nullable Connection connection, String secret, boolean isRight) {
+        OptionalLong waitMs = turn(address, user, connection, isRight);
         if (waitMs.isEmpty()) {
             log.log("password_not_checked", address, "too many wrong passwords");
             return Verdict.refused(Outcome.BUSY, 0);
@@ -131,16 +133,17 @@ public final class PasswordGuard {
         return new Verdict(isRight ? Outcome.ACCEPTED : Outcome.WRONG, waitMs.getAsLong(), Caller.ANONYMOUS);
     }
 
-    private synchronized OptionalLong turn(String address, @Nullable Connection connection, boolean isRight) {
+    private synchronized OptionalLong turn(
+            String address, String user, @Nullable Connection connection, boolean isRight) {
         if (connection == null) {
-            return pace.turn(address, isRight);
+            return pace.turn(address, user, isRight);
         }
         long now = ticker.nanos();
         if (isRight && connection.provenNanos.isPresent()) {
             long leftNanos = connection.provenNanos.getAsLong() - now;
             return OptionalLong.of(Math.max(0, TimeUnit.NANOSECONDS.toMillis(leftNanos)));
         }
-        OptionalLong waitMs = pace.turn(address, isRight);
+        OptionalLong waitMs = pace.turn(address, user, isRight);
         // A proxy sends the calls of many clients over one connection, so a wrong password ends the exemption.
         connection.provenNanos = isRight && waitMs.isPresent()
                 ? OptionalLong.of(now + TimeUnit.MILLISECONDS.toNanos(waitMs.getAsLong()))

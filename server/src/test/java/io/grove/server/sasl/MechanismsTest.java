@@ -17,6 +17,12 @@ import java.nio.file.Path;
 import java.security.Security;
 import java.util.List;
 import java.util.Optional;
+import javax.security.auth.callback.Callback;
+import javax.security.auth.callback.NameCallback;
+import javax.security.auth.callback.PasswordCallback;
+import javax.security.sasl.RealmCallback;
+import javax.security.sasl.Sasl;
+import javax.security.sasl.SaslClient;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -118,6 +124,32 @@ final class MechanismsTest {
                 .contains("DIGEST-MD5: sasl.jaas.file has nothing for this mechanism");
         assertThat(mechanisms.negotiate().take("no ticket".getBytes(UTF_8)).toString())
                 .contains("Kerberos: Defective token");
+    }
+
+    /** Otherwise the delay of an attempt would reveal whether its user exists, or whether its password is right. */
+    @ParameterizedTest
+    @CsvSource({"kafka, right", "kafka, wrong", "unknown, wrong"})
+    void theGivenNameDoesNotDependOnTheOutcome(String user, String password) throws Exception {
+        Negotiation server =
+                read(folder, "Server { a.B required user_kafka=right; };").negotiate();
+        SaslClient client =
+                Sasl.createSaslClient(new String[] {"DIGEST-MD5"}, null, "zookeeper", "zk-sasl-md5", null, asked -> {
+                    for (Callback callback : asked) {
+                        if (callback instanceof NameCallback name) {
+                            name.setName(user);
+                        } else if (callback instanceof PasswordCallback secret) {
+                            secret.setPassword(password.toCharArray());
+                        } else if (callback instanceof RealmCallback realm) {
+                            realm.setText(realm.getDefaultText());
+                        }
+                    }
+                });
+
+        Negotiation.Challenge challenge = (Negotiation.Challenge) server.take(new byte[0]);
+        Negotiation.Step outcome = server.take(client.evaluateChallenge(challenge.token()));
+
+        assertThat(outcome instanceof Negotiation.Proven).isEqualTo(password.equals("right"));
+        assertThat(server.givenName()).isEqualTo(user);
     }
 
     /** No compiler notices the lack of a provider. The release's bundled Java has the same list. */

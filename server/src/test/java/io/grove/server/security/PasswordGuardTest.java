@@ -73,6 +73,26 @@ class PasswordGuardTest {
     }
 
     @Test
+    void aWrongSaslPasswordDelaysOnlyThatUserEvenFromManyAddresses() {
+        for (int i = 0; i < 10_000; i++) {
+            sasl(i < 200 ? GUESSER : "10.1.0." + i % 100, "kafka", false);
+        }
+
+        for (String address : List.of(GUESSER, "10.2.0.1")) {
+            assertThat(sasl(address, "kafka", true).outcome()).isEqualTo(Outcome.BUSY);
+            assertThat(sasl(address, "solr", true)).isEqualTo(new Verdict(Outcome.ACCEPTED, 0, Caller.ANONYMOUS));
+            assertThat(attempt(address, RIGHT).waitMs()).isZero();
+            assertThat(attempt(address, RIGHT).passes()).isTrue();
+        }
+    }
+
+    private Verdict sasl(String address, String user, boolean isRight) {
+        Caller caller = Caller.ANONYMOUS.with(new Identity(Identity.IP, address));
+        PasswordGuard.Origin origin = new PasswordGuard.Origin(caller, SessionId.NONE, null);
+        return guard.admit(origin, user, "SASL", Caller.ANONYMOUS, isRight);
+    }
+
+    @Test
     void aConnectionThatHasGivenTheRightPasswordDoesNotWaitUntilItGivesAWrongOne() {
         PasswordGuard.Connection connection = new PasswordGuard.Connection();
         guess(GUESSER, GuessPace.AT_ONCE + 10);

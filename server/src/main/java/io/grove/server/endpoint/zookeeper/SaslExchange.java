@@ -74,15 +74,17 @@ final class SaslExchange {
     private void evaluate(
             int xid, Negotiation current, byte[] token, PasswordGuard.Origin origin, Consumer<Caller> proven) {
         await(endpoint.sasl().evaluate(current, token), step -> {
+            String user = "sasl:" + current.givenName();
             if (step instanceof Negotiation.Challenge challenge) {
                 answer(xid, ErrorCodes.OK, challenge.token());
             } else if (step instanceof Negotiation.Proven done) {
-                whenAccepted(credentials.paced(origin, "SASL", done.identities(), true), xid, origin, proof -> {
+                whenAccepted(credentials.paced(origin, user, "SASL", done.identities(), true), xid, origin, proof -> {
                     answer(xid, ErrorCodes.OK, done.token());
                     proven.accept(proof.proven());
                 });
             } else if (step instanceof Negotiation.Failed failed) {
-                whenAccepted(credentials.paced(origin, failed.reason(), failed.tried(), false), xid, origin, no -> {});
+                whenAccepted(
+                        credentials.paced(origin, user, failed.reason(), failed.tried(), false), xid, origin, no -> {});
             }
         });
     }
