@@ -4,6 +4,7 @@ import io.grove.command.Command;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
 import io.grove.server.request.OpenSessionParams;
+import io.grove.server.request.Overload;
 import io.grove.server.request.Reply;
 import io.grove.server.session.SecretHash;
 import io.grove.server.session.SecretSource;
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Opens and closes the sessions of clients: the rules for their parameters, their slots, and the commands. */
 final class ClientSessions {
+    private static final int SHORT_LABELS_CHARS = 256;
+
     private final LocalState state;
     private final SessionRegistry registry;
     private final InternalSession internal;
@@ -55,7 +58,17 @@ final class ClientSessions {
     Reply.@Nullable Refusal admit(OpenSessionParams params, Object opening, Owner owner) {
         Reply.Refusal refusal = checkText("client_name", params.clientName());
         refusal = refusal == null ? checkLabels(params.labels()) : refusal;
+        refusal = refusal == null ? checkStateShare(params.labels()) : refusal;
         return refusal == null ? slots.reserve(opening, owner, state.current().sessions()) : refusal;
+    }
+
+    /** Sessions count toward no tenant's bytes, so a leak with long labels would fill the state for all tenants. */
+    private Reply.@Nullable Refusal checkStateShare(Map<String, String> labels) {
+        boolean isFull = state.current().footprint().sessions() > config.get(Settings.STATE_BYTES_MAX) / 4;
+        String text = "sessions use a quarter of state.bytes.max, so a new session may have only short labels";
+        return isFull && labels.toString().length() > SHORT_LABELS_CHARS
+                ? Reply.Refusal.overloaded(Overload.SESSIONS, text, 1_000)
+                : null;
     }
 
     private static Reply.@Nullable Refusal checkLabels(Map<String, String> labels) {
