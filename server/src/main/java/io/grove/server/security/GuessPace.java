@@ -16,8 +16,7 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>Addresses that have never given a right password also share a second pace, against guessers with many addresses.
  *
- * <p>Each SASL user has separate paces, so that one team's wrong password does not delay other teams. Names are hashed
- * into groups whether or not the user exists, so a delay does not reveal that either.
+ * <p>SASL names, known or not, are hashed into groups with separate paces, so that one team cannot delay the others.
  *
  * <p>Not thread-safe.
  */

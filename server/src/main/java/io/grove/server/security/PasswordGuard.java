@@ -107,7 +107,7 @@ public final class PasswordGuard {
     /**
      * The same for a client of a session, whose failures are also recorded with the name that it has tried.
      *
-     * @param user the name that the client has given; the attempt waits only for wrong passwords of that name
+     * @param user the name that the client has given, which has its own {@link GuessPace pace}
      * @param what for the log
      * @param claimed the identities that the attempt gives if it is right
      */
