@@ -33,13 +33,18 @@ public final class LogClock {
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
     /** While the machine's clock is behind, this clock runs slower by one part in this many. */
     private static final int SLOWNESS = 16;
+    /** A log that falls behind faster than one part in this many is applied late; its clock cannot be that slow. */
+    private static final int SLOWNESS_MAX = 12;
     /** Above this number, the two oldest skips are merged. */
     private static final int SKIPS_MAX = 100;
 
-    /** Smaller skips also result from entries that a member applies late. */
+    /** Smaller skips can also result from an apply delay that grows very slowly. */
     private static final long JUMP_MS_MIN = 5_000;
 
     private final Ticker ticker;
+    private final long startNanos;
+    /** How late the first current command may have been applied. Catching up by this much is no skip. */
+    private long startLagMs;
     /** Time of this clock at {@link #baseNanos}. */
     private long baseMs;
 
@@ -57,7 +62,8 @@ public final class LogClock {
     /** The clock of an empty log. */
     public LogClock(Ticker ticker) {
         this.ticker = ticker;
-        baseNanos = ticker.nanos();
+        startNanos = ticker.nanos();
+        baseNanos = startNanos;
     }
 
     /** Current time for the leader, in milliseconds since 1970. Never goes back. */
@@ -100,13 +106,19 @@ public final class LogClock {
         if (!skips.isEmpty() && timeMs - ticker.wallMillis() > TOLERANCE_MS) {
             lastAheadMs = timeMs;
         }
+        long elapsedMs = elapsedMs(nanos);
+        long caughtUpMs = Math.max(0, Math.min(startLagMs, timeMs - baseMs - elapsedMs));
+        baseMs += caughtUpMs;
+        startLagMs -= caughtUpMs;
+        long behindMs = baseMs + elapsedMs - timeMs;
         if (!isFollowing && !isNew) {
             set(timeMs, nanos);
         } else if (!isFollowing) {
+            startLagMs = Math.min(ticker.wallMillis() - timeMs, TimeUnit.NANOSECONDS.toMillis(nanos - startNanos));
             begin(timeMs, nanos, ticker.wallMillis());
         } else if (isAhead(timeMs, nanos)) {
             skipTo(timeMs, nanos);
-        } else if (timeMs > shownMs && timeMs > baseMs + elapsedMs(nanos) - TOLERANCE_MS) {
+        } else if (timeMs > shownMs && behindMs < TOLERANCE_MS && behindMs <= elapsedMs / SLOWNESS_MAX) {
             // Not a batch of this leader, and not one that was delayed.
             set(timeMs, nanos);
         }

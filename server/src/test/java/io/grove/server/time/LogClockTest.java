@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grove.server.sim.SimClock;
 import io.grove.server.sim.SimTime;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LogClockTest {
     private static final long HOUR_MS = 3_600_000;
@@ -134,6 +136,43 @@ class LogClockTest {
 
         assertThat(clock.nowMs()).isEqualTo(time.wallMillis());
         assertThat(clock.skippedSinceMs(0)).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {100, 500, 900})
+    void anApplyDelayThatGrowsInSmallStepsIsNoJump(long stepMs) {
+        clock.applied(beginMs, true);
+        for (long lateMs = stepMs; lateMs < 20_000; lateMs += stepMs) {
+            time.advance(1_000);
+            clock.applied(time.wallMillis() - lateMs, true);
+        }
+        clock.applied(time.wallMillis(), true);
+
+        assertThat(clock.skippedSinceMs(0)).isZero();
+    }
+
+    @Test
+    void catchingUpAfterTheStartIsNoJump() {
+        time.advance(8_000);
+        clock.applied(time.wallMillis() - 7_000, true);
+        clock.applied(time.wallMillis(), true);
+        assertThat(clock.skippedSinceMs(0)).isZero();
+
+        clock.applied(time.wallMillis() + HOUR_MS, true);
+        assertThat(clock.skippedSinceMs(0)).isEqualTo(HOUR_MS);
+    }
+
+    @Test
+    void followersNoticeTheSkipAfterALeaderWhoseClockWasSetBack() {
+        clock.applied(beginMs, true);
+        for (int second = 1; second <= 160; second++) {
+            time.advance(1_000);
+            long jitterMs = second % 3 * 20L;
+            clock.applied(beginMs + second * 15_000L / 16 - jitterMs, true);
+        }
+        clock.applied(time.wallMillis(), true);
+
+        assertThat(clock.skippedSinceMs(0)).isBetween(9_900L, 10_100L);
     }
 
     @Test
