@@ -24,6 +24,12 @@ record Handover(HolderKind kind, Testimony holder, Testimony waiter) {
         return margin().filter(margin -> margin.toNanos() < -excusedNanos).isPresent();
     }
 
+    /** Whether the waiter got the lock after the expiry bound, by more than a stall of the machine explains. */
+    boolean isLate(long cutAt, Duration timeout) {
+        Duration bound = timeout.multipliedBy(3).dividedBy(2).plusSeconds(2);
+        return waiter.hasGot() && waiter.got() - cutAt > bound.toNanos() + holder.longestPauseNanos();
+    }
+
     /** Why this says nothing about a cut that was complete at this time; empty if it counts. */
     Optional<String> doubt(long cutAt) {
         if (holder.lastYes() < cutAt) {

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeoutException;
@@ -33,6 +34,7 @@ final class LockTrial {
     private final List<String> violations = new ArrayList<>();
     private final List<String> doubts = new ArrayList<>();
     private long cutAt = Testimony.NEVER;
+    private Optional<String> leader = Optional.empty();
 
     /**
      * What an attempt has shown.
@@ -114,6 +116,7 @@ final class LockTrial {
 
     private void cut() throws EnsembleException, InterruptedException, TimeoutException {
         holders.values().forEach(Contender::forgetPauses);
+        leader = site.ensemble().leader();
         site.cut(plan.cut());
         cutAt = System.nanoTime();
         if (plan.cut().sparesHolders()) {
@@ -154,6 +157,8 @@ final class LockTrial {
     }
 
     private Result judge() {
+        // An election restarts all timeouts, and a host that only receives nothing still sends heartbeats.
+        boolean isBounded = !plan.hitsLeader() && !plan.cut().sparesHolders() && plan.cut() != Cut.DEAF;
         List<Handover> handovers = new ArrayList<>();
         holders.forEach((kind, holder) -> {
             Contender waiter = waiters.get(kind);
@@ -171,6 +176,11 @@ final class LockTrial {
             }
             if (cutAt != Testimony.NEVER) {
                 handover.doubt(cutAt).ifPresent(doubts::add);
+                if (isBounded && handover.isLate(cutAt, plan.timeout())) {
+                    List<String> findings = leader.equals(site.ensemble().leader()) ? violations : doubts;
+                    String holder = handover.kind().word();
+                    findings.add("DEAD_SESSIONS_EXPIRE: the lock of " + holder + " passed on too late");
+                }
             }
         }
         return new Result(handovers, violations, doubts);

@@ -51,6 +51,19 @@ class HandoverTest {
                 .contains("the lock of go did not pass on after the cut");
     }
 
+    @Test
+    void aLockMustPassOnWithinTheExpiryBoundUnlessTheMachineStalled() {
+        Duration timeout = Duration.ofSeconds(4);
+        String holder = "got 100, yes 110, no 120";
+
+        assertThat(handover(HolderKind.GO, holder, "got 8100").isLate(CUT, timeout))
+                .isFalse();
+        assertThat(handover(HolderKind.GO, holder, "got 8200").isLate(CUT, timeout))
+                .isTrue();
+        assertThat(handover(HolderKind.GO, holder + ", no 400", "got 8200").isLate(CUT, timeout))
+                .isFalse();
+    }
+
     private static Handover handover(HolderKind kind, String holder, String waiter) {
         return new Handover(kind, testimony(holder), testimony(waiter));
     }
