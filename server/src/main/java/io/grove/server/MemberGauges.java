@@ -79,6 +79,7 @@ record MemberGauges(MemberCore core) {
         count(meters, ServerMeter.PINNED_STATES, CoreCounts::pinnedStates);
         meters.gauge(ServerMeter.WATCH_STREAMS, grpcEndpoint::watchStreamCount);
         meters.gauge(ServerMeter.SESSIONS, () -> core.state().sessions().clientCount());
+        meters.gauge(ServerMeter.EXPIRY_DELAYED, () -> core.isExpiryDelayed() ? 1 : 0);
         meters.gauge(ServerMeter.ZNODES, () -> core.state().tree().znodeCount());
         meters.gauge(ServerMeter.STATE_BYTES, () -> core.state().footprint().bytes());
         meters.gauge(ServerMeter.STATE_LIMIT, () -> core.stateLimit().bytesMax());

@@ -4,12 +4,13 @@ import io.grove.tree.SessionId;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 
 /**
- * Notices that clients attach in masses, as after the failure of a member with many sessions. Members then read the
- * frames of all their clients late, so the silence of a session does not show that its client has ended. The overload
- * may also hold up the attaches themselves, so a storm continues without them for as long as they have lasted, up to a
- * limit. Not thread-safe.
+ * Detects mass reconnects after the failure of a member with many sessions. Members then read all frames late, so a
+ * silent session does not prove that its client has died. A storm begins only while a member is silent, so clients
+ * alone cannot cause one. The overload may also delay the attaches, so a storm outlasts them by their own duration, up
+ * to a limit. Not thread-safe.
  */
 final class ReconnectStorm {
     static final long WINDOW_MS = 5_000;
@@ -24,22 +25,41 @@ final class ReconnectStorm {
     /** When each session was last attached, the earliest first. A session counts once, however often it moves. */
     private final Map<SessionId, Long> attachedMs = new LinkedHashMap<>();
 
+    private final long graceMs;
     private boolean isOn;
     private long begunMs;
     private long endMs;
+    private long nextAllowedMs;
+
+    /** A storm lasts at most twice the grace. If it reaches that limit, none begins for the length of the grace. */
+    ReconnectStorm(long graceMs) {
+        this.graceMs = graceMs;
+    }
 
     void attached(SessionId session, long nowMs) {
         attachedMs.remove(session);
         attachedMs.put(session, nowMs);
     }
 
-    /** Whether there is a storm among this number of sessions. To be called at each tick. */
-    boolean isOn(long nowMs, int sessions) {
+    void closed(SessionId session) {
+        attachedMs.remove(session);
+    }
+
+    boolean isOn() {
+        return isOn;
+    }
+
+    /** Returns whether there is a storm among this number of sessions. To be called at each tick. */
+    boolean update(long nowMs, int sessions, BooleanSupplier isMemberSilent) {
         Iterator<Long> times = attachedMs.values().iterator();
         while (times.hasNext() && nowMs - times.next() > WINDOW_MS) {
             times.remove();
         }
-        if (attachedMs.size() >= Math.max(SESSIONS_MIN, sessions / PARTS)) {
+        boolean areMany = attachedMs.size() >= Math.max(SESSIONS_MIN, sessions / PARTS);
+        if (isOn && nowMs - begunMs >= 2 * graceMs) {
+            isOn = false;
+            nextAllowedMs = nowMs + graceMs;
+        } else if (areMany && (isOn || (graceMs > 0 && nowMs >= nextAllowedMs && isMemberSilent.getAsBoolean()))) {
             begunMs = isOn ? begunMs : nowMs;
             endMs = nowMs + Math.min(STALL_MAX_MS, nowMs - begunMs - WINDOW_MS);
             isOn = true;
@@ -47,10 +67,5 @@ final class ReconnectStorm {
             isOn = false;
         }
         return isOn;
-    }
-
-    void clear() {
-        attachedMs.clear();
-        isOn = false;
     }
 }

@@ -36,6 +36,9 @@ import org.slf4j.LoggerFactory;
  * <p>Thread-safe; its lock is a leaf.
  */
 public final class SessionExpirer {
+    /** A member counts as failed when it has not renewed its own sessions for this long. */
+    public static final long MEMBER_SILENCE_MS = 2_500;
+
     private static final long NANOS_PER_MS = 1_000_000;
     private static final Logger LOG = LoggerFactory.getLogger(SessionExpirer.class);
 
@@ -45,8 +48,7 @@ public final class SessionExpirer {
     private final EnsembleProposer proposer;
 
     private final Map<SessionId, Lease> leases = new LinkedHashMap<>();
-    private final ReconnectStorm storm = new ReconnectStorm();
-    private boolean isWaitingForStorm;
+    private ReconnectStorm storm;
     private boolean isLeading;
     private long term;
     private long lastStepNanos;
@@ -73,6 +75,7 @@ public final class SessionExpirer {
         this.tickMs = tickMs;
         this.rushGraceMs = rushGraceMs;
         this.proposer = proposer;
+        this.storm = new ReconnectStorm(rushGraceMs);
     }
 
     /**
@@ -97,8 +100,7 @@ public final class SessionExpirer {
     public synchronized void demote() {
         isLeading = false;
         leases.clear();
-        storm.clear();
-        isWaitingForStorm = false;
+        storm = new ReconnectStorm(rushGraceMs);
     }
 
     /** Gives sessions their full time again. Returns nothing if this member does not lead. */
@@ -136,6 +138,7 @@ public final class SessionExpirer {
         } else if (applied.envelope().command() instanceof Command.CloseSession close
                 && applied.result() instanceof Result.Done) {
             leases.remove(close.sessionId());
+            storm.closed(close.sessionId());
         } else if (applied.isMove() && applied.next().move().isFinished()) {
             for (Session session : applied.next().sessions()) {
                 if (!leases.containsKey(session.id())) {
@@ -186,14 +189,25 @@ public final class SessionExpirer {
     }
 
     private long graceMs() {
-        boolean wasWaiting = isWaitingForStorm;
-        isWaitingForStorm = storm.isOn(countedMs, leases.size()) && rushGraceMs > 0;
-        if (isWaitingForStorm && !wasWaiting) {
+        boolean wasOn = storm.isOn();
+        boolean isOn = storm.update(countedMs, leases.size(), this::isMemberSilent);
+        if (isOn && !wasOn) {
             LOG.info("event=expiry_delayed grace_ms={} reason=\"many clients are reconnecting\"", rushGraceMs);
-        } else if (wasWaiting && !isWaitingForStorm) {
+        } else if (wasOn && !isOn) {
             LOG.info("event=expiry_resumed");
         }
-        return isWaitingForStorm ? rushGraceMs : 0;
+        return isOn ? rushGraceMs : 0;
+    }
+
+    private boolean isMemberSilent() {
+        long limitMs = countedMs - Math.max(MEMBER_SILENCE_MS, 3 * tickMs);
+        return leases.values().stream()
+                .anyMatch(lease -> lease.isOfMember && lease.deadlineMs - lease.patienceMs < limitMs);
+    }
+
+    /** Whether this member leads and delays expiry because of a reconnect storm. */
+    public synchronized boolean isDelaying() {
+        return storm.isOn();
     }
 
     /** Number of sessions it looks after; 0 when not leading. */
@@ -205,12 +219,14 @@ public final class SessionExpirer {
     private static final class Lease {
         final long patienceMs;
         final long attachEpoch;
+        final boolean isOfMember;
         long deadlineMs;
         int ticksOverdue;
 
         Lease(Session session, long nowMs) {
             patienceMs = session.patienceMs();
             attachEpoch = session.attachEpoch();
+            isOfMember = session.isInternal();
             deadlineMs = nowMs + patienceMs;
         }
     }

@@ -59,6 +59,8 @@ public enum ServerMeter {
     SESSIONS("grove.sessions", "", "Client sessions in the ensemble, as seen by this member."),
     /** How many sessions there may be. */
     SESSIONS_LIMIT("grove.sessions.limit", "", "The setting `sessions.max`."),
+    /** The grace of a reconnect storm. */
+    EXPIRY_DELAYED("grove.expiry.delayed", "", "1 on the leader while a reconnect storm delays session expiry."),
     /** Znodes in the state. */
     ZNODES("grove.znodes", "", "Znodes in this member's state."),
     /** The footprint of the state. */

@@ -16,7 +16,10 @@ import io.grove.server.state.LocalState;
 import io.grove.server.write.Forwarder;
 import io.grove.server.write.SilentLeader;
 import io.grove.server.write.WritePath;
+import io.grove.tree.SessionId;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,12 +52,14 @@ final class Confirmations {
         this.expirer = expirer;
         this.times = new ConfirmationTimes(config.get(Settings.TICK));
         this.silent = new SilentLeader(state, writes.barriers(), ports.scheduler(), times);
+        // A member without contact disconnects its clients, so the leader must see it as failed.
+        Supplier<List<SessionId>> own = () -> contact.isInContact() ? writes.ownSessions() : List.of();
+        long probeMs = Math.min(WritePath.internalTimeoutMs(config), config.get(Settings.STALENESS_MAX)) / PROBES;
         this.reporter = new ActivityReporter(
                 registry,
-                new ActivityReporter.Ports(
-                        this::send, ports.lifeScheduler(), ports.ticker(), writes::ownSessions, contact::confirmed),
+                new ActivityReporter.Ports(this::send, ports.lifeScheduler(), ports.ticker(), own, contact::confirmed),
                 times,
-                Math.min(WritePath.internalTimeoutMs(config), config.get(Settings.STALENESS_MAX)) / PROBES);
+                Math.min(probeMs, SessionExpirer.MEMBER_SILENCE_MS / 2));
     }
 
     ActivityReporter reporter() {

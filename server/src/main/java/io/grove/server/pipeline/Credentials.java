@@ -81,7 +81,15 @@ public final class Credentials {
         if (!isPassword(scheme, credential)) {
             return examineUnpaced(origin.caller(), scheme, credential);
         }
-        return inTurn(passwords.authenticate(origin, scheme, credential));
+        CompletableFuture<Proof> proof = inTurn(passwords.authenticate(origin, scheme, credential));
+        // A digest counts as authentication only if it is bound to a role, which this member may not have applied yet.
+        return !isRequired
+                ? proof
+                : proof.thenCompose(done -> whenCertain(
+                        Owner.of(origin.caller(), Owner.ANY_CONNECTION),
+                        root -> done.refusal() != null
+                                || !isStranger(origin.caller().with(done.proven()), root.access()),
+                        root -> done));
     }
 
     /** Lets an attempt that an endpoint has examined itself wait for its turn, like a password. */

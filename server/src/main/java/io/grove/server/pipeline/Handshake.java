@@ -68,11 +68,14 @@ final class Handshake {
     }
 
     /**
-     * Withdraws the command if it was not sent. If it was applied later, it would open a session without a client, or
-     * take one away from its next connection.
+     * Stops sending the command, and returns whether it was never sent. Applied later, it would open or renew a session
+     * without a client, or take a session away from its next connection.
      */
     boolean withdraw() {
         boolean isWithdrawn = write != null && internal.withdraw(write);
+        if (write != null && !isWithdrawn) {
+            internal.abandon(write);
+        }
         write = null;
         return isWithdrawn;
     }

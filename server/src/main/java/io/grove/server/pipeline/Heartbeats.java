@@ -21,7 +21,6 @@ import io.grove.tree.SessionId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -89,8 +88,7 @@ final class Heartbeats {
         // The first confirmation of a new leader is under way.
         boolean isNewLeader = forwarder.leadership().isReadyHere() && !isOverdue;
         if (!contact.check() && !isNewLeader) {
-            return Reply.Refusal.of(
-                    RefusalReason.NO_LEADER, "this member has not caught up with the leader: try another member");
+            return ContactMonitor.BEHIND;
         }
         return hasSession && isOverdue ? Renewal.UNCONFIRMED : null;
     }
@@ -158,8 +156,6 @@ final class Heartbeats {
 
     /** On the leader: another member has sent commands of its clients. */
     void received(List<CommandEnvelope> commands) {
-        Set<SessionId> alive =
-                commands.stream().map(CommandEnvelope::sessionId).collect(Collectors.toUnmodifiableSet());
-        expirer.touched(alive);
+        expirer.touched(commands.stream().map(CommandEnvelope::sessionId).collect(Collectors.toUnmodifiableSet()));
     }
 }

@@ -91,7 +91,6 @@ final class HeldRequests {
         if (from.isReleased() || from.outbox().isEnded()) {
             return;
         }
-        from.touch();
         boolean isToken =
                 request instanceof Request.Authenticate shown && shown.scheme().equals(Identity.JWT);
         CompletableFuture<Proof> proof = examine(from, request);

@@ -319,6 +319,11 @@ public final class MemberCore {
         return clock.jumps();
     }
 
+    /** See {@link io.grove.server.leader.SessionExpirer#isDelaying}. */
+    public boolean isExpiryDelayed() {
+        return duties.expirer().isDelaying();
+    }
+
     /** Number of exceeded soft quotas. */
     public int softQuotasExceeded() {
         return duties.softQuotas().exceededCount();

@@ -2,6 +2,7 @@ package io.grove.server.pipeline;
 
 import io.grove.access.Duty;
 import io.grove.command.Command;
+import io.grove.command.FeatureLevel;
 import io.grove.server.collection.FairQueue;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
@@ -228,6 +229,11 @@ public final class RequestPipeline {
     public CompletableFuture<Answer> submitUnary(Request request, Caller caller, Object connection, long timeoutMs) {
         reports.check(state.current(), caller, SessionId.NONE, request);
         Reply.Refusal refusal = rules.checkUnary(request);
+        if (refusal != null
+                && request instanceof Request.Write
+                && state.current().featureLevel() < FeatureLevel.KNOWN) {
+            refusal = heartbeats.contact().ifCurrent(refusal); // The ensemble may have a higher feature level.
+        }
         return refusal == null
                 ? tenantCalls.submit(request, new UnaryCalls.Client(caller, connection), timeoutMs)
                 : CompletableFuture.completedFuture(Answer.at(state.current().zxid(), refusal));
@@ -239,11 +245,11 @@ public final class RequestPipeline {
     }
 
     /**
-     * Waits until this member has caught up, if there is a policy: answers {@link Reply.Synced}. Completes as above. A
-     * change of members is no command of the machine, so the member that receives it checks the caller's duty.
+     * Waits until this member has caught up, if there may be a policy: answers {@link Reply.Synced}. Completes as
+     * above. A change of members is no command of the machine, so the member that receives it checks the caller's duty.
      */
     public CompletableFuture<Answer> awaitNewestPolicy(Caller caller, long timeoutMs) {
-        return state.current().access().version() == 0
+        return state.current().access().version() == 0 && heartbeats.contact().staleMs() >= 0
                 ? CompletableFuture.completedFuture(Answer.at(state.current().zxid(), new Reply.Synced()))
                 : submitUnary(new Request.Sync(), caller, timeoutMs);
     }
@@ -275,7 +281,9 @@ public final class RequestPipeline {
     /** Changes the access policy: answers {@link Reply.Written}. Completes as above. */
     public CompletableFuture<Answer> changeAccess(Command.ChangeAccess change, Caller caller, long timeoutMs) {
         Reply.Refusal refusal = credentials.refusalOfLockout(caller, change.edits());
-        refusal = refusal == null ? tenantCalls.refusalOfPolicyChange(caller, change.edits()) : refusal;
+        refusal = refusal == null
+                ? tenantCalls.refusalOfPolicyChange(caller, change.edits())
+                : heartbeats.contact().ifCurrent(refusal);
         return refusal == null
                 ? unaryCalls.atFeatureLevel(change, "the access policy", new UnaryCalls.Client(caller), timeoutMs)
                 : CompletableFuture.completedFuture(Answer.at(state.current().zxid(), refusal));

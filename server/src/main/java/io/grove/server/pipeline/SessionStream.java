@@ -190,13 +190,14 @@ public final class SessionStream {
         return new CheckedRequest(request, rules.check(request), RequestWeight.of(request));
     }
 
-    /** Checks a request and submits it. */
+    /** Checks a request that has just arrived, and submits it. */
     public Reply.@Nullable Refusal submit(long xid, long writeNumber, Request request) {
+        alive();
         return submit(xid, writeNumber, check(request));
     }
 
     /**
-     * Submits a request.
+     * Submits a request. It may have waited, so it is no heartbeat: call {@link #alive} when its frame arrives.
      *
      * @param xid returned in its answer
      * @param writeNumber for a write its number in the session, 0 for all others; if the member numbers requests, any
@@ -206,7 +207,6 @@ public final class SessionStream {
      */
     public Reply.@Nullable Refusal submit(long xid, long writeNumber, CheckedRequest request) {
         if (held.open() == null && !client.kind().repeatsRequests() && state.computeLocked(held::isPasswordWaiting)) {
-            alive(); // Its pings wait behind this request.
             return PasswordRefusals.BUSY;
         }
         Request proof = request.request();
@@ -251,6 +251,14 @@ public final class SessionStream {
         }
     }
 
+    /** The member is not reading from the client, whose heartbeats may be waiting: renews it until it is silent. */
+    public void throttled() {
+        StreamRequests attached = requests;
+        if (attached != null && !attached.connection().isSilent()) {
+            sessions.registry().touch(attached.connection().sessionId());
+        }
+    }
+
     /** Whether the client may read the member list, by the list of its znode. Needs no lock. */
     public boolean mayReadMembers() {
         StreamRequests attached = requests;
@@ -280,6 +288,7 @@ public final class SessionStream {
      *     closes it
      */
     public void close(long lingerMs) {
+        alive();
         whenAttached(to -> to.close(() -> sessions.close(to.connection(), lingerMs)), 0);
     }
 

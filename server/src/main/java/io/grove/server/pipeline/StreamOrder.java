@@ -116,8 +116,7 @@ final class StreamOrder {
             connection.answer(request.xid(), refusal);
             lane.skip(waiting, state.current());
         };
-        Runnable pass =
-                () -> gate.pass(options, connection.sessionId(), timeoutMs, root -> lane.ready(waiting, root), refuse);
+        Runnable pass = () -> gate.pass(options, connection, timeoutMs, root -> lane.ready(waiting, root), refuse);
         if (turn == null) {
             pass.run();
         } else {

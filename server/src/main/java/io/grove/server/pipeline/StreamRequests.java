@@ -69,7 +69,6 @@ final class StreamRequests {
 
     /** Takes a request; null, or why it was not taken, see {@link SessionStream#submit}. */
     Reply.@Nullable Refusal submit(long xid, long writeNumber, CheckedRequest checked) {
-        connection.touch();
         if (connection.outbox().isEnded()) {
             // The stream has ended; the client resends unanswered requests after it attaches again.
             return null;
@@ -207,7 +206,6 @@ final class StreamRequests {
 
     /** Runs the closing of the session, once, after all earlier requests. */
     void close(Runnable closing) {
-        connection.touch();
         state.locked(() -> {
             // A stream that has ended has no say any more: its session may be attached elsewhere.
             if (!connection.isReleased() && !isCloseRequested) {

@@ -68,7 +68,8 @@ final class StreamWrites {
         this.tenant = tenant;
         this.lastWriteNumber = lastWriteNumber;
         this.end = end;
-        this.lane = new SessionLane(connection.sessionId(), connection.attachEpoch(), path.forwarder());
+        this.lane = new SessionLane(
+                connection.sessionId(), connection.attachEpoch(), path.forwarder(), connection::isSilent);
         path.lanes().add(lane);
         if (!connection.kind().repeatsRequests()) {
             lane.acknowledged(lastWriteNumber); // No client asks for those answers again.

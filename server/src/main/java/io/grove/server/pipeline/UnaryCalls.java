@@ -7,6 +7,7 @@ import io.grove.machine.Applied;
 import io.grove.machine.Dispatch;
 import io.grove.machine.MachineState;
 import io.grove.server.read.AimedRead;
+import io.grove.server.read.ContactMonitor;
 import io.grove.server.read.CostlyReads;
 import io.grove.server.read.ReadPath;
 import io.grove.server.read.Viewer;
@@ -42,6 +43,8 @@ final class UnaryCalls {
     private static final ReadOptions LINEARIZABLE = new ReadOptions(Consistency.LINEARIZABLE, 0);
     /** Weight of a request that carries no data. */
     private static final long SMALL_REQUEST_BYTES = 256;
+    /** A heartbeat renews its session after it has waited for this member to catch up, so it must not wait long. */
+    private static final long KEEP_ALIVE_WAIT_MS = 1_000;
 
     private final LocalState state;
     private final RequestRules rules;
@@ -181,7 +184,8 @@ final class UnaryCalls {
                     RefusalReason.NO_LEADER,
                     "this member has lost contact with the ensemble: send keep-alives to another member"));
         }
-        return verified(credential, future -> true, timeoutMs, () -> heartbeats.keepAlive(credential.sessionId()));
+        long waitMs = Math.min(timeoutMs, KEEP_ALIVE_WAIT_MS);
+        return verified(credential, future -> true, waitMs, () -> heartbeats.keepAlive(credential.sessionId()));
     }
 
     CompletableFuture<Answer> closeSession(Credential credential, Client client, long timeoutMs) {
@@ -196,7 +200,8 @@ final class UnaryCalls {
     CompletableFuture<Answer> killSession(SessionId sessionId, Client client, long timeoutMs) {
         // Members of earlier versions cannot read such an id in the log.
         if (sessionId.value() < 0 && !state.current().move().isFinished()) {
-            return answered(Reply.Refusal.badArguments("session_id is negative; only moved sessions have such ids"));
+            String why = "session_id is negative; only moved sessions have such ids";
+            return answered(heartbeats.contact().ifCurrent(Reply.Refusal.badArguments(why)));
         }
         Command kill = new Command.CloseSession(sessionId, Command.CloseReason.KILLED, 0);
         return propose(writes.internal(), client, kill, timeoutMs, UnaryCalls::closed);
@@ -273,10 +278,15 @@ final class UnaryCalls {
     /** Proposes a command of a client in one of the member's sessions. */
     private CompletableFuture<Answer> propose(
             InternalSession session, Client client, Command command, long timeoutMs, Function<Applied, Reply> replyTo) {
+        Caller caller = state.current().access().withoutUnnamedGroups(client.caller());
+        if (!caller.equals(client.caller()) && !heartbeats.contact().isInContact()) {
+            // A newer policy may name the omitted groups, and the log would reject the write for good.
+            return answered(ContactMonitor.BEHIND);
+        }
         CompletableFuture<Answer> future = new CompletableFuture<>();
         InternalSession.Write write = new InternalSession.Write(
                 client.owner(),
-                state.current().access().withoutUnnamedGroups(client.caller()),
+                caller,
                 command,
                 applied ->
                         future.complete(new Answer(applied.next().zxid(), applied.writeZxid(), replyTo.apply(applied))),

@@ -87,7 +87,16 @@ final class WatchStreams {
             }
         };
         ReadOptions options = new ReadOptions(Consistency.STALE, fromZxid.orElse(0));
-        gate.pass(options, config.get(Settings.REQUEST_TIMEOUT), begin, stream::end);
+        long timeoutMs = config.get(Settings.REQUEST_TIMEOUT);
+        // A denial is final, so it must not rest on an outdated policy.
+        Consumer<MachineState> beginIfCertain = root -> {
+            if (stream.watch().denial(root.accessOf(stream.caller())) == null) {
+                begin.accept(root);
+            } else {
+                gate.pass(new ReadOptions(Consistency.LINEARIZABLE, 0), timeoutMs, begin, stream::end);
+            }
+        };
+        gate.pass(options, timeoutMs, beginIfCertain, stream::end);
     }
 
     private void refuse(WatchStream stream, Reply.Refusal refusal) {

@@ -1,6 +1,8 @@
 package io.grove.server.read;
 
 import io.grove.replication.ReplicatedLog;
+import io.grove.server.request.RefusalReason;
+import io.grove.server.request.Reply;
 import io.grove.server.session.ConfirmationTimes;
 import io.grove.server.session.SessionRegistry;
 import io.grove.server.time.Ticker;
@@ -16,6 +18,10 @@ import org.jspecify.annotations.Nullable;
  * reads, so that no client takes old data for fresh.
  */
 public final class ContactMonitor {
+    /** The retryable answer of a member whose state may be too old. */
+    public static final Reply.Refusal BEHIND = Reply.Refusal.of(
+            RefusalReason.NO_LEADER, "this member has not caught up with the leader: try another member");
+
     private final SessionRegistry registry;
     private final Ticker ticker;
     private final long stalenessMaxMs;
@@ -41,6 +47,11 @@ public final class ContactMonitor {
     /** Whether the member has contact with a leader, also if no check has noticed it yet. Needs no lock. */
     public boolean isInContact() {
         return isInContact || isFresh();
+    }
+
+    /** A final rejection that depends on the state, or {@link #BEHIND} without contact. Needs no lock. */
+    public Reply.Refusal ifCurrent(Reply.Refusal refusal) {
+        return isInContact() ? refusal : BEHIND;
     }
 
     private boolean isFresh() {

@@ -5,12 +5,12 @@ import io.grove.server.request.Consistency;
 import io.grove.server.request.ReadOptions;
 import io.grove.server.request.RefusalReason;
 import io.grove.server.request.Reply;
+import io.grove.server.session.SessionConnection;
 import io.grove.server.state.LocalState;
 import io.grove.server.state.ZxidWait;
 import io.grove.server.time.ScheduledTask;
 import io.grove.server.time.Scheduler;
 import io.grove.server.write.Forwarder;
-import io.grove.tree.SessionId;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -54,13 +54,13 @@ public final class ReadGate {
      */
     public void pass(
             ReadOptions options, long timeoutMs, Consumer<MachineState> then, Consumer<Reply.Refusal> refused) {
-        pass(options, SessionId.NONE, timeoutMs, then, refused);
+        pass(options, null, timeoutMs, then, refused);
     }
 
     /** The same for a read of a session, which the leader renews for a linearizable one. */
     public void pass(
             ReadOptions options,
-            SessionId reader,
+            @Nullable SessionConnection reader,
             long timeoutMs,
             Consumer<MachineState> then,
             Consumer<Reply.Refusal> refused) {
@@ -96,7 +96,7 @@ public final class ReadGate {
             this.refused = refused;
         }
 
-        void begin(SessionId reader, long timeoutMs) {
+        void begin(@Nullable SessionConnection reader, long timeoutMs) {
             if (options.consistency() == Consistency.LINEARIZABLE) {
                 round = rounds.await(reader, this::awaitZxid);
             } else {

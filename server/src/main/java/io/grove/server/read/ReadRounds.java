@@ -1,6 +1,8 @@
 package io.grove.server.read;
 
 import io.grove.replication.MemberId;
+import io.grove.replication.Witness;
+import io.grove.server.session.SessionConnection;
 import io.grove.server.state.LocalState;
 import io.grove.server.time.Defects;
 import io.grove.server.time.FollowUp;
@@ -25,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A round ends only with an answer. Its question is repeated after a loss, for a new leader, and at each tick while
  * it is overdue. Leaders of earlier versions ignore the question. So a round also sends a barrier while its leader has
- * never answered, and each new leader gets a question at once.
+ * never answered, and each new leader gets a question at once. A question renews the sessions that it names, so it
+ * omits those of silent clients.
  *
  * <p>Guarded by the state lock, except {@link #answered}. Questions are sent without that lock.
  */
@@ -52,11 +55,11 @@ public final class ReadRounds {
 
     /** A waiting read. */
     static final class Waiter {
-        private final SessionId reader;
+        private final @Nullable SessionConnection reader;
         private final LongConsumer then;
         private final Set<Waiter> home;
 
-        private Waiter(SessionId reader, LongConsumer then, Set<Waiter> home) {
+        private Waiter(@Nullable SessionConnection reader, LongConsumer then, Set<Waiter> home) {
             this.reader = reader;
             this.then = then;
             this.home = home;
@@ -67,8 +70,7 @@ public final class ReadRounds {
     private static final class Round {
         final long number;
         final Set<Waiter> waiters;
-        final int reads;
-        final Set<SessionId> readers = new HashSet<>();
+        final List<Waiter> reads;
         boolean isOverdue;
         boolean hasBarrier;
         volatile boolean isBeingAsked;
@@ -76,9 +78,17 @@ public final class ReadRounds {
         Round(long number, Set<Waiter> waiters) {
             this.number = number;
             this.waiters = waiters;
-            this.reads = waiters.size();
-            waiters.forEach(waiter -> readers.add(waiter.reader));
-            readers.remove(SessionId.NONE);
+            this.reads = List.copyOf(waiters);
+        }
+
+        ReadQuestion question(@Nullable Witness witness) {
+            Set<SessionId> alive = new HashSet<>();
+            for (Waiter read : reads) {
+                if (read.reader != null && !read.reader.isSilent()) {
+                    alive.add(read.reader.sessionId());
+                }
+            }
+            return new ReadQuestion(number, alive, witness);
         }
     }
 
@@ -88,7 +98,7 @@ public final class ReadRounds {
         this.barriers = writes.barriers();
         this.points = points;
         this.scheduler = scheduler;
-        writes.lanes().onLoss(this::askAgain);
+        writes.lanes().onLoss(() -> askLater(underWay));
     }
 
     public ReadPoints points() {
@@ -98,9 +108,9 @@ public final class ReadRounds {
     /**
      * Continues, never within this call, with a zxid that includes everything that is committed now.
      *
-     * @param reader the session of the read, or {@link SessionId#NONE}
+     * @param reader the client of the read; null if it has no session stream
      */
-    Waiter await(SessionId reader, LongConsumer then) {
+    Waiter await(@Nullable SessionConnection reader, LongConsumer then) {
         Waiter waiter = new Waiter(reader, then, gathering);
         gathering.add(waiter);
         // The reads of one message share a round, because the thread begins it when it has submitted them all.
@@ -139,10 +149,10 @@ public final class ReadRounds {
     private void ask(Round round) {
         round.isBeingAsked = true;
         if (forwarder.leadership().isReadyHere()) {
-            points.received(new ReadQuestion(round.number, round.readers, null), this::take);
+            points.received(round.question(null), this::take);
         } else {
             forwarder.otherLeader().ifPresent(leader -> {
-                forwarder.sendQuestion(new ReadQuestion(round.number, round.readers, points.witness()));
+                forwarder.sendQuestion(round.question(points.witness()));
                 if (!leader.equals(answering)) {
                     sendBarrier(round);
                 }
@@ -179,7 +189,7 @@ public final class ReadRounds {
             return;
         }
         long zxid = answer.zxid().getAsLong();
-        if (round.reads > READS_AT_ONCE_MAX || !hasEndedAtOnce(round, zxid)) {
+        if (round.reads.size() > READS_AT_ONCE_MAX || !hasEndedAtOnce(round, zxid)) {
             scheduler.schedule(() -> askNext(round, state.computeLocked(() -> end(round, zxid))), 0);
         }
     }
@@ -223,10 +233,6 @@ public final class ReadRounds {
         if (round != null) {
             scheduler.schedule(() -> ask(round), 0);
         }
-    }
-
-    private void askAgain() {
-        askLater(underWay);
     }
 
     /** There is another leader, or none. The lanes report that as a loss, too. */

@@ -4,10 +4,10 @@ import io.grove.server.time.Scheduler;
 import io.grove.server.time.Ticker;
 import io.grove.tree.SessionId;
 import java.util.ArrayDeque;
-import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
@@ -54,15 +54,11 @@ public final class ActivityReporter {
      * @param sink takes the reports
      * @param thread the reporter's own thread
      * @param ticker the clock
-     * @param own supplies the member's own sessions, which are in every report
+     * @param own supplies the member's own sessions that the next report renews
      * @param contact receives the stamp of each confirmed report
      */
     public record Ports(
-            ActivitySink sink,
-            Scheduler thread,
-            Ticker ticker,
-            Supplier<Collection<SessionId>> own,
-            LongConsumer contact) {}
+            ActivitySink sink, Scheduler thread, Ticker ticker, Supplier<List<SessionId>> own, LongConsumer contact) {}
 
     /** What a client has sent before the report with this stamp, and after the one before. */
     private record Activity(long stamp, int heartbeats) {}
@@ -154,7 +150,8 @@ public final class ActivityReporter {
         if (unansweredSince == null) {
             unansweredSince = stamp;
         }
-        if (ports.sink().send(new ActivityReport(stamp, alive, isUrgent))) {
+        // After a long outage, old heartbeats would renew the sessions of clients that have died since.
+        if (ports.sink().send(new ActivityReport(stamp, alive, isUrgent)) || isOverdue()) {
             unsent.clear();
         }
     }

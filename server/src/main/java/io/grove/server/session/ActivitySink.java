@@ -6,7 +6,7 @@ public interface ActivitySink {
     /**
      * Sends a report. Does not block. The answer, if one comes, goes to {@link ActivityReporter#answered}.
      *
-     * @return false if it could not be sent; its sessions are then in the next report, too
+     * @return false if it could not be sent; its sessions may then be in the next report, too
      */
     boolean send(ActivityReport report);
 }

@@ -35,6 +35,7 @@ public final class SessionConnection implements WatchSink, Renewal {
     private volatile boolean isHeldBack;
     private volatile boolean isReleased;
     private volatile boolean hasEventsInSilence;
+    private volatile boolean isLongSilent;
     private @Nullable Long silentSinceNanos;
     private final AtomicInteger heartbeats = new AtomicInteger();
     /** Guarded by the state lock. */
@@ -113,6 +114,9 @@ public final class SessionConnection implements WatchSink, Renewal {
 
     /** Adds an answer to the outbox. Guarded by the state lock, under which no answer can be overtaken. */
     public void answer(long xid, Answer answer) {
+        if (isLongSilent && kind.takesEventsForHeartbeats()) {
+            hasEventsInSilence = true;
+        }
         if (!outbox.offer(new OutboundFrame.Answered(xid, answer))) {
             throw new IllegalStateException("OUTBOX_ZXID_ORDER: an answer of zxid " + answer.zxid()
                     + " came after something newer, session " + sessionId);
@@ -154,6 +158,14 @@ public final class SessionConnection implements WatchSink, Renewal {
     }
 
     /**
+     * Whether the client has left, or has sent nothing for half its timeout. Its delayed or repeated requests must no
+     * longer renew the session then (DEAD_SESSIONS_EXPIRE). Live clients send a heartbeat every third. Needs no lock.
+     */
+    public boolean isSilent() {
+        return isReleased || (!hasSentData && isLongSilent);
+    }
+
+    /**
      * Sets whether the client's requests wait behind its password. Watches that resume may be among them, so answers to
      * heartbeats must not say meanwhile that the client has all events.
      */
@@ -173,15 +185,17 @@ public final class SessionConnection implements WatchSink, Renewal {
     }
 
     /**
-     * Sends a silent client of ZooKeeper away if it has received events since its last data. It takes every frame for a
-     * sign that its session lives, and would not notice in time that its own frames are lost. One thread calls it.
+     * Disconnects a silent ZooKeeper client that has received events or late answers. It takes every frame as proof
+     * that its session lives, and would not notice in time that its own frames are lost. One thread calls it.
      */
     void checkSilence(long nowNanos, boolean hasSent) {
         if (hasSent || silentSinceNanos == null) {
             silentSinceNanos = nowNanos;
             hasEventsInSilence = false;
-        } else if (hasEventsInSilence
-                && TimeUnit.NANOSECONDS.toMillis(nowNanos - silentSinceNanos) > timeoutMs * 2 / 3) {
+        }
+        long silentMs = TimeUnit.NANOSECONDS.toMillis(nowNanos - silentSinceNanos);
+        isLongSilent = silentMs > timeoutMs / 2;
+        if (hasEventsInSilence && silentMs > timeoutMs * 2 / 3) {
             outbox.offer(new OutboundFrame.Ended(Reply.Refusal.of(
                     RefusalReason.NO_LEADER, "nothing has arrived from the client: reconnect to another member")));
         }
@@ -191,6 +205,7 @@ public final class SessionConnection implements WatchSink, Renewal {
     boolean takeLife() {
         boolean alive = hasSentData;
         if (alive) {
+            isLongSilent = false; // First, so that the client never appears silent in between.
             hasSentData = false;
         }
         return alive;

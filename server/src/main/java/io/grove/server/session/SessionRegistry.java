@@ -24,12 +24,10 @@ public final class SessionRegistry {
     private final Map<SessionId, SessionConnection> connections = new ConcurrentHashMap<>();
 
     private final Set<SessionId> keptAlive = ConcurrentHashMap.newKeySet();
-    private volatile int count;
 
     /** Adds a connection after its attaching was applied. An older one of the same session ends. */
     public void attach(SessionConnection connection) {
         SessionConnection older = connections.put(connection.sessionId(), connection);
-        count = connections.size();
         if (older != null) {
             older.moved();
         }
@@ -46,9 +44,7 @@ public final class SessionRegistry {
     }
 
     private boolean remove(SessionConnection connection) {
-        boolean wasHere = connections.remove(connection.sessionId(), connection);
-        count = connections.size();
-        return wasHere;
+        return connections.remove(connection.sessionId(), connection);
     }
 
     /** Records a heartbeat that needs no answer. Thread-safe, needs no lock. */
@@ -61,7 +57,6 @@ public final class SessionRegistry {
         Command command = applied.envelope().command();
         if (command instanceof Command.CloseSession close && applied.result() instanceof Result.Done) {
             SessionConnection connection = connections.remove(close.sessionId());
-            count = connections.size();
             if (connection != null) {
                 connection.sessionGone(applied.next().zxid());
             }
@@ -150,7 +145,7 @@ public final class SessionRegistry {
 
     /** Number of connections. Needs no lock. */
     public int count() {
-        return count;
+        return connections.size();
     }
 
     /** Whether a session is attached here. Needs no lock. */

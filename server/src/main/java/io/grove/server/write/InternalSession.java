@@ -68,7 +68,8 @@ public final class InternalSession {
     public static final class Write {
         private final Owner client;
         private final Caller caller;
-        private final Command command;
+        private Command command;
+        private long number;
         private final WriteCompletion completion;
         private final Runnable onOutcomeUnknown;
 
@@ -129,6 +130,14 @@ public final class InternalSession {
         return waiting.remove(write.client, write);
     }
 
+    /** Repeats a sent write only as a barrier from now on. An earlier copy of the command may still be applied. */
+    public void abandon(Write write) {
+        write.command = new Command.Barrier();
+        if (lane != null && numbered.contains(write)) {
+            lane.replace(write.number, write.command);
+        }
+    }
+
     /** The same as {@link #flush}, when an earlier opening is probably lost. */
     private void resendOpening() {
         isOpeningSent = false;
@@ -161,7 +170,7 @@ public final class InternalSession {
             if (write == null) {
                 return;
             }
-            lastNumber++;
+            write.number = ++lastNumber;
             numbered.addLast(write);
             open.write(state.current(), lastNumber, write.caller, write.command, this::completed);
         }
@@ -223,7 +232,7 @@ public final class InternalSession {
         ticksSinceOpening = 0;
         sessionId = id;
         lastNumber = 0;
-        SessionLane opened = new SessionLane(id, attachEpoch, forwarder);
+        SessionLane opened = new SessionLane(id, attachEpoch, forwarder, () -> false);
         lane = opened;
         lanes.add(opened);
         flush();

@@ -16,6 +16,7 @@ import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,7 @@ public final class SessionLane {
     private final SessionId sessionId;
     private final long attachEpoch;
     private final Forwarder forwarder;
+    private final BooleanSupplier isClientSilent;
 
     private final ArrayDeque<Step> steps = new ArrayDeque<>();
     /**
@@ -85,8 +87,9 @@ public final class SessionLane {
         }
     }
 
-    /** An empty lane for a session after attaching. */
-    public SessionLane(SessionId sessionId, long attachEpoch, Forwarder forwarder) {
+    /** An empty lane. Writes renew their session at the leader, so none is sent while the client is silent. */
+    public SessionLane(SessionId sessionId, long attachEpoch, Forwarder forwarder, BooleanSupplier isClientSilent) {
+        this.isClientSilent = isClientSilent;
         this.sessionId = sessionId;
         this.attachEpoch = attachEpoch;
         this.forwarder = forwarder;
@@ -325,7 +328,7 @@ public final class SessionLane {
     }
 
     private void sendUnsent() {
-        if (unsentWrites == 0 || isHeld || !forwarder.hasTarget()) {
+        if (unsentWrites == 0 || isHeld || !forwarder.hasTarget() || isClientSilent.getAsBoolean()) {
             return;
         }
         List<WriteStep> sending = unsentUpToWaitingRead();
@@ -378,7 +381,7 @@ public final class SessionLane {
         unsentWrites = 0;
     }
 
-    /** Replaces the command of a write that waits behind a step which is not ready, and so was never sent. */
+    /** Replaces the command of a write. If the write was already sent, either command may be applied. */
     public void replace(long writeNumber, Command command) {
         for (Step step : steps) {
             if (step instanceof WriteStep write && write.envelope.writeNumber() == writeNumber) {

@@ -375,6 +375,8 @@ class PolicyLifeTest {
                     .until(() -> ensemble.status("m1").getLeader().isEmpty());
 
             assertThat(ann.call("RemoveMember", "{'id':'m3'}")).matches("(?s)(NO_LEADER|REQUEST_TIMEOUT).*");
+            await().atMost(TestEnsemble.LONG)
+                    .untilAsserted(() -> assertThat(ann.call("GetLoad", "{}")).startsWith("NO_LEADER"));
         }
     }
 }

@@ -245,6 +245,7 @@ class SessionExpirerTest {
         SessionId late = open();
         SessionId ended = open();
         expirer.promote(TERM, state.sessions(), 0);
+        loseAMember();
 
         attach(crowd);
         ticks(49);
@@ -261,6 +262,7 @@ class SessionExpirerTest {
         List<SessionId> crowd = crowd(ReconnectStorm.SESSIONS_MIN);
         SessionId ended = open();
         expirer.promote(TERM, state.sessions(), 0);
+        loseAMember();
 
         for (long ms = 0; ms < TIMEOUT_MS + RUSH_GRACE_MS; ms += 10 * TICK_MS) {
             attach(crowd);
@@ -276,6 +278,7 @@ class SessionExpirerTest {
     void neitherNewSessionsNorAFewThatKeepMovingAreARush() {
         SessionId ended = open();
         expirer.promote(TERM, state.sessions(), 0);
+        loseAMember();
         List<SessionId> few = crowd(2 * ReconnectStorm.SESSIONS_MIN).subList(0, ReconnectStorm.SESSIONS_MIN - 1);
 
         attach(few);
@@ -290,13 +293,62 @@ class SessionExpirerTest {
         List<SessionId> crowd = crowd(ReconnectStorm.SESSIONS_MIN);
         SessionId ended = open();
         expirer.promote(TERM, state.sessions(), 0);
+        loseAMember();
         ticks(11);
 
         attach(crowd);
         ticks(40);
+        assertThat(expirer.isDelaying()).isTrue();
 
         assertThat(proposed).hasSizeGreaterThan(1);
         assertThat(expirer.touched(List.of(ended))).contains(new SessionExpirer.Renewed(TERM, Set.of(ended)));
+    }
+
+    /** As when a proxy cuts all streams, or one tenant restarts its clients. */
+    @Test
+    void reconnectsWhileAllMembersReportDelayNoExpiry() {
+        List<SessionId> crowd = crowd(2 * ReconnectStorm.SESSIONS_MIN);
+        SessionId member = openForMember();
+        expirer.promote(TERM, state.sessions(), 0);
+
+        for (int second = 0; second < 10; second++) {
+            SessionId ended = open();
+            expirer.touched(List.of(member));
+            attach(crowd);
+            ticks(11);
+            assertThat(proposed).contains(new Command.CloseSession(ended, Command.CloseReason.EXPIRED, 1));
+        }
+    }
+
+    @Test
+    void shortLivedClientsDelayNoExpiryEvenWhileAMemberIsDown() {
+        SessionId ended = open();
+        expirer.promote(TERM, state.sessions(), 0);
+        loseAMember();
+
+        List<SessionId> crowd = crowd(ReconnectStorm.SESSIONS_MIN);
+        attach(crowd);
+        crowd.forEach(session -> apply(new Command.CloseSession(session, Command.CloseReason.CLIENT, 0)));
+        ticks(11);
+
+        assertThat(proposed).containsExactly(new Command.CloseSession(ended, Command.CloseReason.EXPIRED, 1));
+    }
+
+    /** A member stops reporting, while the sessions of clients stay alive. */
+    private void loseAMember() {
+        List<SessionId> clients = new ArrayList<>();
+        state.sessions().forEach(session -> clients.add(session.id()));
+        openForMember();
+        for (long ms = 0; ms <= SessionExpirer.MEMBER_SILENCE_MS; ms += TICK_MS) {
+            ticks(1);
+            expirer.touched(clients);
+        }
+    }
+
+    private SessionId openForMember() {
+        return new SessionId(apply(new Command.OpenSession(30_000, HASH, "member m2", true))
+                .next()
+                .zxid());
     }
 
     /** Sessions whose timeout is longer than any test. */

@@ -18,10 +18,16 @@ import java.util.TreeSet;
  * No session expires early: when the leader proposes to expire a session, it has received no heartbeat for the whole
  * timeout; and a new leader gives every session the full time. Nor does a session expire within its timeout after its
  * client sent a heartbeat that was answered (LEASE_WITHIN_SESSION). The clock of a member may be 1 % fast.
+ *
+ * <p>On request it also checks the converse: no session outlives its client's last frame by more than the documented
+ * bound (DEAD_SESSIONS_EXPIRE).
  */
 final class ExpiryChecker {
     /** A decision may take this long until it is committed. Later heartbeats cannot change it. */
     private static final long DECISION_MS = 500;
+
+    /** The part of the bound that does not depend on the timeout, for ticks of up to 250 ms. */
+    private static final long BOUND_SLACK_MS = 2_000;
 
     private final SimTime time;
     private final SimulatedLog log;
@@ -31,6 +37,7 @@ final class ExpiryChecker {
     private final Map<SessionId, Long> confirmableMs = new HashMap<>();
 
     private final Map<SessionId, NavigableSet<Long>> signsOfLifeMs = new HashMap<>();
+    private final Map<SessionId, Long> lastFrameMs = new HashMap<>();
     private int expiries;
 
     ExpiryChecker(SimTime time, SimulatedLog log) {
@@ -46,6 +53,26 @@ final class ExpiryChecker {
     void seen(SessionId session, MemberId at) {
         if (log.leads(at)) {
             note(signsOfLifeMs, session, time.nowMs());
+        }
+    }
+
+    /** A frame of a client has reached a member. */
+    void arrived(SessionId session) {
+        lastFrameMs.put(session, time.nowMs());
+    }
+
+    /** Checks the bound from now on. The leader must stay healthy, and {@link #arrived} must see all frames. */
+    void enforceBound(Oracle oracle) {
+        long healthyMs = time.nowMs();
+        time.repeat(() -> oracle.state().sessions().forEach(session -> checkBound(session, healthyMs)), 100);
+    }
+
+    private void checkBound(Session session, long healthyMs) {
+        long sinceMs = Math.max(Math.max(healthyMs, log.leaderReadyMs()), lastFrameMs.getOrDefault(session.id(), 0L));
+        long boundMs = Math.max(session.timeoutMs() * 3 / 2, session.lingerMs()) + BOUND_SLACK_MS;
+        if (!session.isInternal() && time.nowMs() - sinceMs > boundMs) {
+            throw new AssertionError("DEAD_SESSIONS_EXPIRE: %s is alive %d ms after its last frame"
+                    .formatted(session.id(), time.nowMs() - sinceMs));
         }
     }
 
@@ -74,8 +101,10 @@ final class ExpiryChecker {
         }
         if (applied.result() instanceof Result.SessionAttached attached) {
             note(signsOfLifeMs, attached.sessionId(), time.nowMs());
+            lastFrameMs.putIfAbsent(attached.sessionId(), time.nowMs());
         } else if (command instanceof Command.Linger linger && applied.result() instanceof Result.Done) {
             note(signsOfLifeMs, linger.sessionId(), time.nowMs());
+            arrived(linger.sessionId());
         }
     }
 

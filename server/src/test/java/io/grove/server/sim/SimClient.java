@@ -140,6 +140,12 @@ final class SimClient implements SimTransport.Listener {
         drop();
     }
 
+    /** Dies with its host, so that its member sees an open connection. */
+    void vanish() {
+        transport = null;
+        kill();
+    }
+
     private void connect() {
         if (isKilled || transport != null) {
             return;
@@ -164,7 +170,10 @@ final class SimClient implements SimTransport.Listener {
             connected.say(stream -> stream.open(new OpenSessionParams(TIMEOUT_MS, "simulated", Map.of())));
         } else {
             long seen = ensemble.oracle.sabotage.seen(lastZxidSeen);
-            connected.say(stream -> stream.attach(new Credential(known, knownSecret), seen));
+            connected.say(stream -> {
+                ensemble.expiries.arrived(known);
+                stream.attach(new Credential(known, knownSecret), seen);
+            });
         }
         // A server that says nothing is given up.
         time.schedule(

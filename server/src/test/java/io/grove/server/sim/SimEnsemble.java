@@ -9,6 +9,7 @@ import io.grove.server.session.SecretSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.UnaryOperator;
 
 /** Three members with everything real but the log, the network and the time. */
 public final class SimEnsemble {
@@ -69,6 +70,12 @@ public final class SimEnsemble {
     /** Three members with the tick and the staleness bound of real ones. */
     public static SimEnsemble withDefaultTiming(long seed) {
         return new SimEnsemble(seed, SimBounds.WIDE, settings(SimBounds.WIDE).build());
+    }
+
+    /** The same with further settings. */
+    static SimEnsemble withDefaultTiming(long seed, UnaryOperator<TestConfig> changes) {
+        return new SimEnsemble(
+                seed, SimBounds.WIDE, changes.apply(settings(SimBounds.WIDE)).build());
     }
 
     private static TestConfig settings(SimBounds bounds) {

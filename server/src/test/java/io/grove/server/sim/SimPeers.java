@@ -36,6 +36,7 @@ final class SimPeers {
     private final Set<MemberId> mute = new HashSet<>();
     private final Set<MemberId> deaf = new HashSet<>();
     private final Set<MemberId> undialable = new HashSet<>();
+    private final Set<MemberId> unsendable = new HashSet<>();
     private boolean answersReports = true;
     private double lossProbability;
     private BiConsumer<SessionId, MemberId> lifeListener = (session, member) -> {};
@@ -67,6 +68,11 @@ final class SimPeers {
         return undialable;
     }
 
+    /** The members that have no stream for their reports, and know it. */
+    Set<MemberId> unsendable() {
+        return unsendable;
+    }
+
     /** From now on leaders take reports and questions without an answer, as those of earlier versions. */
     void leaveReportsUnanswered() {
         answersReports = false;
@@ -77,7 +83,7 @@ final class SimPeers {
     }
 
     void heal() {
-        List.of(mute, deaf, undialable).forEach(Set::clear);
+        List.of(mute, deaf, undialable, unsendable).forEach(Set::clear);
     }
 
     /** Passes every heartbeat that arrives to this listener, with the member. */
@@ -202,7 +208,7 @@ final class SimPeers {
         }
 
         private boolean sendHeartbeats(MemberId leader, Consumer<PeerInbox> arrival) {
-            if (isLost()) {
+            if (isLost() || unsendable.contains(from)) {
                 return false;
             }
             boolean isLost = isLost();

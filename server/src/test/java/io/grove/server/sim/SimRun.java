@@ -73,6 +73,7 @@ final class SimRun {
         ensemble.time.advance(RUN_MS);
         clients.get(0).kill();
         nemesis.quiet();
+        ensemble.expiries.enforceBound(ensemble.oracle);
         caller.quiet();
         clients.forEach(SimClient::quiet);
         ensemble.time.advance(SETTLE_MS);

@@ -72,6 +72,7 @@ final class SimTransport {
             if (!alive.isNone() && !stream.outbox().isEnded()) {
                 ensemble.expiries.seen(alive, node.id());
             }
+            ensemble.expiries.arrived(alive);
             frame.accept(stream);
         }));
     }

@@ -22,7 +22,7 @@ class SessionLaneTest {
     private static final SessionId SESSION = new SessionId(1);
 
     private final List<List<Long>> sent = new ArrayList<>();
-    private final SessionLane lane = new SessionLane(SESSION, 1, toAnotherMember());
+    private final SessionLane lane = new SessionLane(SESSION, 1, toAnotherMember(), () -> false);
 
     @Test
     void writesThatComeTogetherTravelTogether() {

@@ -42,6 +42,7 @@ import io.grove.server.endpoint.grpc.mapping.RefusedException;
 import io.grove.server.members.ChangeOrder;
 import io.grove.server.members.MemberChange;
 import io.grove.server.metrics.Load;
+import io.grove.server.read.ContactMonitor;
 import io.grove.server.read.Viewer;
 import io.grove.server.read.Visibility;
 import io.grove.server.request.Operation;
@@ -297,9 +298,9 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
         return visibility;
     }
 
-    private static void requireNone(@Nullable Refusal refusal) {
+    private void requireNone(@Nullable Refusal refusal) {
         if (refusal != null) {
-            throw new RefusedException(refusal);
+            throw new RefusedException(services.core().isInContact() ? refusal : ContactMonitor.BEHIND);
         }
     }
 
@@ -307,7 +308,7 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
         services.core().grantReports().checkDuty(services.core().state(), caller, SessionId.NONE, duty, operation);
         Viewer viewer = new Viewer(SessionId.NONE, caller);
         if (!viewer.has(duty, services.core().state())) {
-            throw new RefusedException(Refusal.of(
+            requireNone(Refusal.of(
                     RefusalReason.NO_AUTH,
                     what + " needs ADMIN on " + SystemPaths.ZOOKEEPER + ", or a role with the duty " + duty));
         }

@@ -45,9 +45,11 @@ record ConnectFrame(ConnectRequest request, boolean hasReadOnly) {
         return request.getSessionId() < 0 && request.getSessionId() >= Integer.MIN_VALUE;
     }
 
-    /** Whether the client has seen something newer: it would see time run backwards. */
+    /** Whether the client has seen something newer, such as the opening of its session, whose id is that zxid. */
     boolean isAheadOf(MachineState state) {
-        return request.getLastZxidSeen() > state.zxid();
+        long session = request.getSessionId();
+        return request.getLastZxidSeen() > state.zxid()
+                || (session > state.zxid() && state.sessions().find(new SessionId(session)) == null);
     }
 
     /** Whether the client would be content with a member that only reads. */

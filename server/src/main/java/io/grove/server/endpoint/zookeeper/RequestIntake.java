@@ -133,6 +133,7 @@ final class RequestIntake {
 
     /** Takes a request. */
     void take(byte[] frame) throws IOException {
+        stream.alive();
         InputArchive in = Records.in(frame);
         RequestHeader header = Records.read(in, new RequestHeader());
         OpCode opCode = OpCode.of(header.getType());
@@ -145,10 +146,8 @@ final class RequestIntake {
         switch (opCode) {
             case PING -> stream.heartbeat();
             case AUTH -> authenticate(xid, Records.read(in, new AuthPacket()), frame.length);
-            case SASL -> {
-                stream.alive();
+            case SASL ->
                 sasl.take(xid, in, new PasswordGuard.Origin(times.caller(), times.session(), null), this::identified);
-            }
             case RECONFIG -> {
                 ReconfigRequest change = Records.read(in, new ReconfigRequest());
                 submit(

@@ -190,9 +190,7 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
         isTryingAgain = false;
         requests.submitThrottled();
         releaseFrames();
-        if (frames.isWaitingForRoom()) {
-            stream.alive(); // Its pings wait behind that frame.
-        }
+        stream.throttled();
         tryAgainIfThrottled();
         if (isHeldBack && canRead()) {
             readOn();
@@ -296,7 +294,7 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
             return false;
         }
         if (handshake.isAheadOf(endpoint.services().core().state())) {
-            refuse("it has seen zxid " + handshake.request().getLastZxidSeen() + ", which this member has not reached");
+            refuse("this member has not reached its last seen zxid, or the opening of its session");
             return true;
         }
         if (!admission.admits(((InetSocketAddress) channel.remoteAddress()).getHostString())) {
@@ -319,7 +317,7 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
     /** Not at once: it is often called in the middle of sending something. */
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
-        if (channel.isWritable()) {
+        if (channel.isWritable() && isHeldBack) {
             stream.alive(); // The client has taken something, though its pings may have to wait.
         }
         drain.request();

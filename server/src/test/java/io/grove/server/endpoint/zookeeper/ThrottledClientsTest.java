@@ -2,10 +2,12 @@ package io.grove.server.endpoint.zookeeper;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.grove.differential.WireConnection;
 import io.grove.server.testing.TestEnsemble;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.apache.jute.Record;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -70,6 +72,16 @@ final class ThrottledClientsTest {
 
         for (int i = 0; i < 2 * CHILDREN + 10; i++) {
             assertThat(answer()).as("answer " + i).isZero();
+        }
+    }
+
+    @Test
+    void requestsWithoutPingsKeepASession() {
+        try (WireConnection busy = WireConnection.open(ensemble.zookeeperPort("m1"), 2_000)) {
+            await().during(Duration.ofSeconds(3)).atMost(TestEnsemble.LONG).until(() -> {
+                busy.send(OpCode.getChildren, new GetChildrenRequest("/", false));
+                return busy.receive() != null;
+            });
         }
     }
 

@@ -159,6 +159,11 @@ final class ZooKeeperEnsembleTest {
         assertThat(answer(new ConnectRequest(0, 1_000_000, TIMEOUT_MS, 0, new byte[16], true)))
                 .as("a client that has seen something newer would go back in time")
                 .isEmpty();
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThat(answer(new ConnectRequest(0, 0, TIMEOUT_MS, 1_000_000, new byte[16], true)))
+                    .as("a session that is newer than the member's state has not expired")
+                    .isEmpty();
+        }
         assertThat(answer(new ConnectRequest(0, 0, TIMEOUT_MS, 0, new byte[16], true)))
                 .as("a client that also writes has to try the other members first")
                 .isEmpty();

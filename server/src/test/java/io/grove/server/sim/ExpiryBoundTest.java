@@ -1,0 +1,265 @@
+package io.grove.server.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grove.command.Command;
+import io.grove.server.config.Settings;
+import io.grove.server.leader.SessionExpirer;
+import io.grove.server.pipeline.SessionStream;
+import io.grove.server.request.CheckedRequest;
+import io.grove.server.request.Credential;
+import io.grove.server.request.OpenSessionParams;
+import io.grove.server.request.Request;
+import io.grove.server.session.AnswerEncoder;
+import io.grove.server.session.OutboundFrame;
+import io.grove.server.sim.Nemesis.Fault;
+import io.grove.testing.States;
+import io.grove.tree.Caller;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** DEAD_SESSIONS_EXPIRE: nothing that a member repeats or delays keeps a dead client's session beyond the bound. */
+class ExpiryBoundTest {
+    private static final long TIMEOUT_MS = 10_000;
+    private static final long BOUND_MS = 17_000;
+    private static final long SOON_MS = 100;
+    private static final int SEEDS = 12;
+
+    private SimEnsemble ensemble = ensemble(1);
+    private SimNode follower;
+
+    private static SimEnsemble ensemble(long seed) {
+        return SimEnsemble.withDefaultTiming(
+                seed, config -> config.with(Settings.REQUEST_TIMEOUT, 9_000L).with(Settings.SESSIONS_MAX, 2_000));
+    }
+
+    @BeforeEach
+    void settle() {
+        ensemble.time.advance(2_000);
+        follower = node(false);
+    }
+
+    /** The leader declines every question of the round, and the follower cannot apply the barrier that would end it. */
+    @Test
+    void aReadRoundWithAClosedSessionAtAMemberThatReceivesNoLog() {
+        SessionStream holder = connect(follower);
+        SessionStream job = connect(follower);
+        Credential dead = open(holder);
+        Credential closed = open(job);
+        ensemble.log.stall(follower.id());
+        var unused = node(true).core().pipeline().closeSession(closed, Caller.ANONYMOUS, TIMEOUT_MS);
+        ensemble.time.advance(SOON_MS);
+
+        holder.submit(1, 0, new Request.Sync());
+        job.submit(1, 0, new Request.Sync());
+
+        expiresInTime(dead, 0);
+    }
+
+    @Test
+    void aReadRoundWhoseAnswersAreLost() {
+        SessionStream holder = connect(follower);
+        Credential dead = open(holder);
+        ensemble.peers.deaf().add(follower.id());
+
+        holder.submit(1, 0, new Request.Sync());
+        holder.disconnected();
+
+        expiresInTime(dead, 0);
+    }
+
+    @Test
+    void aWriteThatIsResentByAMemberThatReceivesNoLog() {
+        SessionStream holder = connect(follower);
+        Credential dead = open(holder);
+        ensemble.log.stall(follower.id());
+
+        holder.submit(1, 1, create());
+
+        expiresInTime(dead, 0);
+    }
+
+    @Test
+    void aWriteThatWaitedBehindAReadIsSentOnlyAfterTheNextFrame() {
+        SessionStream holder = connect(follower);
+        open(holder);
+        ensemble.log.stall(follower.id());
+        var unused = node(true).core().pipeline().markTime(TIMEOUT_MS);
+        ensemble.time.advance(SOON_MS);
+        long znodes = ensemble.oracle.state().tree().znodeCount();
+        holder.submit(1, 0, new Request.Sync());
+        holder.submit(2, 1, create());
+        ensemble.time.advance(7_000);
+        ensemble.heal();
+        ensemble.time.advance(1_000);
+        assertThat(ensemble.oracle.state().tree().znodeCount()).isEqualTo(znodes);
+
+        holder.heartbeat();
+        ensemble.time.advance(1_000);
+
+        assertThat(ensemble.oracle.state().tree().znodeCount()).isEqualTo(znodes + 1);
+    }
+
+    @Test
+    void aHeartbeatThatCouldNotBeReported() {
+        SessionStream holder = connect(follower);
+        Credential dead = open(holder);
+        ensemble.peers.unsendable().add(follower.id());
+
+        holder.heartbeat();
+        ensemble.time.advance(9_000);
+        ensemble.heal();
+
+        expiresInTime(dead, 9_000);
+    }
+
+    @Test
+    void anAttachThatIsResentAfterItsClientHasLeft() {
+        Credential dead = open(connect(node(true)));
+        ensemble.peers.mute().add(follower.id());
+        SessionStream again = connect(follower);
+
+        again.attach(dead, 0);
+        again.disconnected();
+        ensemble.time.advance(7_500);
+        ensemble.heal();
+
+        expiresInTime(dead, 7_500);
+    }
+
+    @Test
+    void aKeepAliveThatWaitsForItsMemberToCatchUp() {
+        ensemble.log.stall(follower.id());
+        Credential dead = open(connect(node(true)));
+
+        var unused = follower.core().pipeline().keepAlive(dead, TIMEOUT_MS);
+        ensemble.time.advance(8_000);
+        ensemble.heal();
+
+        expiresInTime(dead, 8_000);
+    }
+
+    /** The ZooKeeper port submits a request again and again, and reads no pings meanwhile. */
+    @Test
+    void aThrottledRequestRenewsItsSessionForHalfTheTimeout() {
+        SessionStream holder = connectZooKeeper();
+        Credential dead = open(holder);
+        CheckedRequest request = holder.check(new Request.WhoAmI());
+        ensemble.time.repeat(
+                () -> {
+                    holder.submit(1, 0, request);
+                    holder.throttled();
+                    ConfirmationsTest.frames(holder);
+                },
+                SOON_MS);
+
+        ensemble.time.advance(TIMEOUT_MS * 3 / 2);
+        assertThat(ensemble.oracle.closeReason(dead.sessionId())).isNull();
+        expiresInTime(dead, TIMEOUT_MS * 3 / 2);
+    }
+
+    /** The client takes the answer as proof that its session lives, although the answer has renewed nothing. */
+    @Test
+    void aSilentZooKeeperClientIsDisconnectedAfterALateAnswer() {
+        SessionStream holder = connectZooKeeper();
+        open(holder);
+        ensemble.log.stall(follower.id());
+        var unused = node(true).core().pipeline().markTime(TIMEOUT_MS);
+        ensemble.time.advance(SOON_MS);
+        holder.submit(1, 0, new Request.Sync());
+        ensemble.time.advance(6_000);
+        ensemble.heal();
+        ensemble.time.advance(SOON_MS);
+        assertThat(ConfirmationsTest.frames(holder)).anyMatch(OutboundFrame.Answered.class::isInstance);
+
+        ensemble.time.advance(1_500);
+
+        assertThat(ConfirmationsTest.frames(holder)).last().isInstanceOf(OutboundFrame.Ended.class);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CRASH", "CUT_OFF", "DISK_STALL"})
+    void massReconnectsDelayExpiryOnlyAfterAMemberHasFailed(Fault fault) {
+        SimNode leader = node(true);
+        List<SessionStream> streams =
+                Stream.generate(() -> connect(follower)).limit(500).toList();
+        streams.forEach(stream -> stream.open(new OpenSessionParams(TIMEOUT_MS, "test", Map.of())));
+        List<Credential> crowd = streams.stream().map(this::opened).toList();
+        crowd.forEach(session -> connect(leader).attach(session, 0));
+        ensemble.time.advance(4_000);
+        assertThat(leader.core().isExpiryDelayed()).isFalse();
+
+        new Nemesis(ensemble).inflict(fault, follower, 60_000);
+        var unused = leader.core().pipeline().markTime(TIMEOUT_MS);
+        ensemble.time.advance(5_000);
+        crowd.forEach(session -> connect(leader).attach(session, 0));
+        ensemble.time.advance(SessionExpirer.MEMBER_SILENCE_MS + 1_000);
+
+        assertThat(leader.core().isExpiryDelayed()).isTrue();
+    }
+
+    /** Random clients die at random moments of a follower's fault, which ends before the bound or long after it. */
+    @ParameterizedTest
+    @EnumSource(names = {"CUT_OFF", "MUTE", "DEAF", "DISK_STALL"})
+    void clientsThatDieDuringALongFault(Fault fault) {
+        for (int seed = 1; seed <= SEEDS; seed++) {
+            ensemble = SimEnsemble.withDefaultTiming(seed);
+            settle();
+            ensemble.expiries.enforceBound(ensemble.oracle);
+            for (int i = 0; i < 6; i++) {
+                SimClient client = new SimClient(ensemble);
+                Runnable death = ensemble.random.nextBoolean() ? client::kill : client::vanish;
+                ensemble.time.schedule(death, 300 + ensemble.random.nextInt(700));
+            }
+            ensemble.time.advance(300);
+            new Nemesis(ensemble).inflict(fault, follower, 1_000 + ensemble.random.nextInt(15_000));
+            ensemble.time.advance(20_000);
+
+            assertThat(ensemble.expiries.expiries()).as("seed %d", seed).isPositive();
+        }
+    }
+
+    private void expiresInTime(Credential session, long passedMs) {
+        ensemble.time.advance(BOUND_MS - passedMs);
+        assertThat(ensemble.oracle.closeReason(session.sessionId())).isEqualTo(Command.CloseReason.EXPIRED);
+    }
+
+    private static Request create() {
+        return new Request.Write(States.create("/a", null), null);
+    }
+
+    private SimNode node(boolean leads) {
+        return ensemble.nodes().stream()
+                .filter(node -> ensemble.leads(node) == leads)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private SessionStream connect(SimNode to) {
+        return to.core().pipeline().connect(Caller.ANONYMOUS, ensemble.time, () -> {}, AnswerEncoder.NONE);
+    }
+
+    private SessionStream connectZooKeeper() {
+        return follower.core()
+                .pipeline()
+                .connectUnnumbered(Caller.ANONYMOUS, ensemble.time, () -> {}, AnswerEncoder.NONE);
+    }
+
+    private Credential open(SessionStream stream) {
+        stream.open(new OpenSessionParams(TIMEOUT_MS, "test", Map.of()));
+        return opened(stream);
+    }
+
+    private Credential opened(SessionStream stream) {
+        for (int ms = 0; ms < 1_000 && stream.outbox().size() == 0; ms++) {
+            ensemble.time.advance(1);
+        }
+        OutboundFrame.Opened opened = (OutboundFrame.Opened) stream.outbox().poll();
+        return new Credential(opened.sessionId(), opened.secret());
+    }
+}

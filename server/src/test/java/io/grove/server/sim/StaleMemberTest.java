@@ -1,0 +1,185 @@
+package io.grove.server.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grove.access.AccessEdit;
+import io.grove.access.PathMode;
+import io.grove.command.Command;
+import io.grove.command.FeatureLevel;
+import io.grove.server.config.Settings;
+import io.grove.server.pipeline.Credentials;
+import io.grove.server.pipeline.Proof;
+import io.grove.server.pipeline.RequestPipeline;
+import io.grove.server.pipeline.WatchStream;
+import io.grove.server.read.ContactMonitor;
+import io.grove.server.request.Answer;
+import io.grove.server.request.RefusalReason;
+import io.grove.server.request.Reply;
+import io.grove.server.request.Request;
+import io.grove.server.security.PasswordGuard;
+import io.grove.server.session.OutboundFrame;
+import io.grove.server.watch.Watch;
+import io.grove.server.watch.WatchMode;
+import io.grove.testing.States;
+import io.grove.tree.Acl;
+import io.grove.tree.Caller;
+import io.grove.tree.Identity;
+import io.grove.tree.Permission;
+import io.grove.tree.SessionId;
+import io.grove.tree.SystemPaths;
+import io.grove.tree.ZnodePath;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A member that has not caught up gives no final answer that depends on its outdated state. */
+class StaleMemberTest {
+    private static final ZnodePath CLOSED = new ZnodePath("/closed");
+    private static final long SOON_MS = 300;
+    private static final long CONTACT_LOST_MS = 6_000;
+
+    private final SimEnsemble ensemble =
+            SimEnsemble.withDefaultTiming(1, config -> config.with(Settings.AUTHENTICATION_REQUIRED, true));
+    private RequestPipeline leader;
+    private SimNode stale;
+
+    @BeforeEach
+    void settle() {
+        ensemble.time.advance(2_000);
+        for (SimNode node : ensemble.nodes()) {
+            if (ensemble.leads(node)) {
+                leader = node.core().pipeline();
+            } else {
+                stale = node;
+            }
+        }
+    }
+
+    @Test
+    void aWriteThatNeedsAFeatureLevelIsNotRejectedForGood() {
+        Request add = new Request.Write(new Command.Add(ZnodePath.ROOT, 1), null);
+        assertThat(reply(stale.core().pipeline().submitUnary(add, Caller.ANONYMOUS, 1_000)))
+                .isInstanceOfSatisfying(
+                        Reply.Refusal.class,
+                        refusal -> assertThat(refusal.reason()).isEqualTo(RefusalReason.UNIMPLEMENTED));
+        ensemble.log.cut(stale.id());
+        closePath();
+        ensemble.time.advance(CONTACT_LOST_MS);
+
+        assertThat(reply(stale.core().pipeline().submitUnary(add, Caller.ANONYMOUS, 1_000)))
+                .isEqualTo(ContactMonitor.BEHIND);
+    }
+
+    @Test
+    void aDigestThatWasJustBoundCountsAsAuthentication() {
+        closePath();
+        ensemble.log.cut(stale.id());
+        bind(Workload.ANN.identities().get(0));
+        Credentials credentials = stale.core().credentials();
+
+        CompletableFuture<Proof> proof = credentials.examine(
+                new PasswordGuard.Origin(Caller.ANONYMOUS, SessionId.NONE, null), Identity.DIGEST, Workload.CREDENTIAL);
+        var refusal = proof.thenApply(done -> credentials.refusalOfStranger(done.proven()));
+        catchUp();
+
+        assertThat(proof).isCompletedWithValueMatching(done -> done.refusal() == null);
+        assertThat(refusal).isCompletedWithValue(null);
+    }
+
+    @Test
+    void aWatchStreamGetsAGrantThatWasJustGiven() {
+        closePath();
+        ensemble.log.cut(stale.id());
+        bind(Workload.ANN.identities().get(0));
+
+        WatchStream stream = stale.core()
+                .pipeline()
+                .watch(
+                        new Watch(1, CLOSED, WatchMode.PERSISTENT),
+                        OptionalLong.empty(),
+                        Workload.ANN,
+                        ensemble.time,
+                        () -> {});
+        catchUp();
+
+        assertThat(stream.outbox().poll()).isInstanceOf(OutboundFrame.Progress.class);
+    }
+
+    @Test
+    void aWriteIsNotProposedWithoutAGroupThatWasBoundMeanwhile() {
+        Identity group = new Identity(Identity.GROUP, "issuer/team");
+        closePath();
+        ensemble.log.cut(stale.id());
+        bind(group);
+        ensemble.time.advance(CONTACT_LOST_MS);
+
+        Request create = new Request.Write(States.create("/closed/a", null), null);
+        CompletableFuture<Answer> write =
+                stale.core().pipeline().submitUnary(create, Caller.ANONYMOUS.with(group), 2_000);
+        catchUp();
+
+        assertThat(reply(write)).isEqualTo(ContactMonitor.BEHIND);
+    }
+
+    @Test
+    void aMemberThatHasJustStartedDoesNotAssumeThatThereIsNoPolicy() {
+        stale.crash();
+        closePath();
+        stale.restart();
+
+        CompletableFuture<Answer> synced = stale.core().pipeline().awaitNewestPolicy(Caller.ANONYMOUS, 2_000);
+        long zxid = ensemble.oracle.zxid();
+        catchUp();
+
+        assertThat(synced).isCompletedWithValueMatching(answer -> !answer.isRefused() && answer.zxid() >= zxid);
+    }
+
+    @Test
+    void aSessionThatAMoveMayHaveBroughtIsNotRejectedForGood() {
+        ensemble.log.cut(stale.id());
+        ensemble.time.advance(CONTACT_LOST_MS);
+
+        assertThat(reply(stale.core().pipeline().killSession(new SessionId(-1), Caller.ENSEMBLE, 1_000)))
+                .isEqualTo(ContactMonitor.BEHIND);
+    }
+
+    private void closePath() {
+        succeed(leader.raiseFeatureLevel(FeatureLevel.ACCESS, Caller.ENSEMBLE, 1_000));
+        write(States.create(CLOSED.value(), null));
+        write(new Command.SetAcl(SystemPaths.ZOOKEEPER, Acl.WORLD_READ, OptionalLong.empty()));
+        change(
+                new AccessEdit.AddRole("team"),
+                new AccessEdit.SetMode(CLOSED, PathMode.CLOSED),
+                new AccessEdit.SetGrant("team", CLOSED, Permission.ALL));
+    }
+
+    private void bind(Identity identity) {
+        change(new AccessEdit.Bind("team", identity));
+    }
+
+    private void change(AccessEdit... edits) {
+        succeed(leader.changeAccess(
+                new Command.ChangeAccess(List.of(edits), OptionalLong.empty()), Caller.ENSEMBLE, 1_000));
+    }
+
+    private void write(Command command) {
+        succeed(leader.submitUnary(new Request.Write(command, null), Caller.ENSEMBLE, 1_000));
+    }
+
+    private void succeed(CompletableFuture<Answer> call) {
+        assertThat(reply(call)).isNotInstanceOf(Reply.Refusal.class);
+    }
+
+    private Reply reply(CompletableFuture<Answer> call) {
+        ensemble.time.advance(SOON_MS);
+        assertThat(call).isDone();
+        return call.join().reply();
+    }
+
+    private void catchUp() {
+        ensemble.heal();
+        ensemble.time.advance(3 * SOON_MS);
+    }
+}
