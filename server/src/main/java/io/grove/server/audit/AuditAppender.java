@@ -12,15 +12,19 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Writes lines to the newest file, and begins another one when that is large or old. A file that others have deleted or
  * moved is replaced. Lines that could not be written completely leave nothing behind. Not thread-safe.
  */
 final class AuditAppender implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(AuditLog.class);
     private static final long FILE_MS = TimeUnit.DAYS.toMillis(1);
     /** The number of full files that the limits allow. */
     private static final int FILES = 8;
@@ -136,10 +140,36 @@ final class AuditAppender implements AutoCloseable {
                 || nowMs - TimeUnit.SECONDS.toMillis(file.begin()) > Math.min(FILE_MS, limits.ageMsMax());
     }
 
-    /** Deletes what is too much or too old. */
+    /** Deletes the files that are too old, and thins those beyond the size limit. */
     void prune() throws IOException {
-        // One file may still grow to its full size.
-        files.prune(limits.bytesMax() - limits.bytesMax() / FILES, retention.cutoffMs());
+        long fileBytes = limits.bytesMax() / FILES;
+        long cutoffMs = retention.cutoffMs();
+        List<AuditFile> oldest = new ArrayList<>();
+        // The open file may grow to its full size. The thinned file and its next version share the space of another.
+        long bytes = 2 * fileBytes;
+        for (AuditFile file : files.list()) {
+            bytes += file.begin() == lastBegin ? 0 : file.bytes();
+            if (file.lastMs() < cutoffMs) {
+                Files.deleteIfExists(file.path());
+            } else if (bytes > limits.bytesMax() || file.path().endsWith(AuditFiles.THINNED)) {
+                oldest.add(0, file);
+            }
+        }
+        Path thinned = files.folder().resolve(AuditFiles.THINNED);
+        Path temporary = Path.of(thinned + ".part");
+        try {
+            if (!oldest.isEmpty() && files.folder().toFile().getUsableSpace() > limits.freeBytesMin() + fileBytes) {
+                long dropped = new AuditThinning(oldest, cutoffMs).write(temporary, thinned, fileBytes / 2);
+                LOG.info("event=audit_thinned file={} dropped={}", thinned, dropped);
+            }
+        } finally {
+            // The size limit also holds if thinning fails.
+            oldest.removeIf(file -> file.path().equals(thinned));
+            for (AuditFile file : oldest) {
+                Files.deleteIfExists(file.path());
+            }
+            Files.deleteIfExists(temporary);
+        }
     }
 
     @Override

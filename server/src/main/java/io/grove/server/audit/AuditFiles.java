@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * was. The name is the time at which the file was begun, and always later than that of the file before.
  */
 record AuditFiles(Path folder) {
+    /** The oldest file, see {@link AuditThinning}. It is rewritten, so log shippers' patterns must not match it. */
+    static final String THINNED = "thinned-records";
+
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
     private static final Pattern NAME = Pattern.compile("audit-(\\d{8}T\\d{6}Z)\\.jsonl");
@@ -57,11 +60,13 @@ record AuditFiles(Path folder) {
 
     private static @Nullable AuditFile file(Path path) throws IOException {
         Matcher name = NAME.matcher(String.valueOf(path.getFileName()));
-        if (!name.matches()) {
+        boolean isThinned = path.endsWith(THINNED);
+        if (!name.matches() && !isThinned) {
             return null;
         }
         try {
-            long begin = TIME.parse(name.group(1), Instant::from).getEpochSecond();
+            long begin =
+                    isThinned ? 0 : TIME.parse(name.group(1), Instant::from).getEpochSecond();
             BasicFileAttributes attributes = Files.readAttributes(path, BasicFileAttributes.class);
             return new AuditFile(
                     path,
@@ -75,21 +80,5 @@ record AuditFiles(Path folder) {
 
     Path path(long begin) {
         return folder.resolve("audit-" + TIME.format(Instant.ofEpochSecond(begin)) + ".jsonl");
-    }
-
-    /**
-     * Deletes the oldest files.
-     *
-     * @param bytesMax all files together keep to this size
-     * @param endMs files that were last written to before this time are deleted
-     */
-    void prune(long bytesMax, long endMs) throws IOException {
-        long bytes = 0;
-        for (AuditFile file : list()) {
-            bytes += file.bytes();
-            if (bytes > bytesMax || file.lastMs() < endMs) {
-                Files.deleteIfExists(file.path());
-            }
-        }
     }
 }

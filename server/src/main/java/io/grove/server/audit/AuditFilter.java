@@ -58,12 +58,7 @@ public record AuditFilter(
         return !PLAIN.matcher(path).matches()
                 || line.contains(path)
                 || line.contains(DELETE_TREE)
-                || (wantsLost() && line.contains(AuditRecord.RECORDS_LOST));
-    }
-
-    /** Lost records may have been about any path, so a path does not hide them from a caller who asks for them. */
-    private boolean wantsLost() {
-        return operations.contains(AuditRecord.RECORDS_LOST);
+                || (!operations.isEmpty() && line.contains("\"operation\":\"records_"));
     }
 
     boolean matches(AuditRecord record) {
@@ -72,10 +67,11 @@ public record AuditFilter(
                 && (operations.isEmpty() || operations.contains(record.operation()))
                 && !(isRefused && record.outcome().equals(AuditRecord.OK))
                 && (path.isEmpty()
-                        || (wantsLost() && record.operation().equals(AuditRecord.RECORDS_LOST))
+                        // Missing records may have been about any path, so a path does not hide a requested notice.
+                        || (record.isNotice() && operations.contains(record.operation()))
                         || record.paths().stream().anyMatch(about -> isAbout(record, about)))
                 && (tenants.isEmpty()
-                        || record.operation().equals(AuditRecord.RECORDS_LOST)
+                        || record.isNotice()
                         || record.tenants().stream().anyMatch(tenants::contains))
                 && (user.isEmpty() || isBy(record.client()));
     }

@@ -57,7 +57,6 @@ public final class AuditLog implements AutoCloseable {
      */
     public AuditLog(GroveConfig config, Ticker ticker, Executor writer, Executor searches) {
         this(
-                config.ensemble().self().value(),
                 folder(config),
                 config.get(Settings.AUDIT_ENABLED),
                 new AuditAppender.Limits(
@@ -72,13 +71,11 @@ public final class AuditLog implements AutoCloseable {
     /**
      * The same with these values.
      *
-     * @param member id of this member
      * @param folder the folder, which is created when it is missing
      * @param isEnabled whether anything is recorded; what is in the folder can be found in any case
      * @param limits the limits of all files together
      */
     AuditLog(
-            String member,
             Path folder,
             boolean isEnabled,
             AuditAppender.Limits limits,
@@ -93,7 +90,7 @@ public final class AuditLog implements AutoCloseable {
                 () -> new RejectedExecutionException(SEARCHES_MAX
                         + " audit searches are queued on this member, and this client has its share of them"));
         this.isEnabled = isEnabled;
-        this.files = new AuditWriter(member, folder, limits, ticker, queue);
+        this.files = new AuditWriter(folder, limits, ticker, queue);
         this.search = new AuditSearch(folder);
     }
 

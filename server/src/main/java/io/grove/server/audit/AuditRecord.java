@@ -47,6 +47,9 @@ public record AuditRecord(
     /** Records that could not be written. */
     public static final String RECORDS_LOST = AuditDuplicates.RECORDS_LOST;
 
+    /** The records before this one are incomplete, because of the size limit. */
+    static final String RECORDS_THINNED = "records_thinned";
+
     /** Copies the lists. */
     public AuditRecord {
         paths = List.copyOf(paths);
@@ -64,6 +67,16 @@ public record AuditRecord(
             String outcome,
             String detail) {
         this(timeMs, zxid, member, client, operation, paths, outcome, detail, List.of());
+    }
+
+    /** The member's notice about missing records, which follows this record. */
+    AuditRecord notice(String kind, String text) {
+        return new AuditRecord(timeMs, zxid, member, Client.SERVICE, kind, List.of(), OK, text);
+    }
+
+    /** Whether this is such a notice, which concerns every tenant. */
+    boolean isNotice() {
+        return operation.equals(RECORDS_LOST) || operation.equals(RECORDS_THINNED);
     }
 
     /** The same of these tenants. */

@@ -18,7 +18,6 @@ final class AuditWriter {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long PRUNE_NANOS = TimeUnit.MINUTES.toNanos(10);
 
-    private final String member;
     private final Path folder;
     private final Ticker ticker;
     private final AuditAppender appender;
@@ -31,8 +30,7 @@ final class AuditWriter {
     private long failedNanos;
     private volatile long prunedNanos;
 
-    AuditWriter(String member, Path folder, AuditAppender.Limits limits, Ticker ticker, AuditQueue queue) {
-        this.member = member;
+    AuditWriter(Path folder, AuditAppender.Limits limits, Ticker ticker, AuditQueue queue) {
         this.folder = folder;
         this.ticker = ticker;
         this.queue = queue;
@@ -83,15 +81,8 @@ final class AuditWriter {
     private void reportLost(@Nullable AuditRecord before) throws IOException {
         long lost = queue.lost();
         if (before != null && lost > lostReported) {
-            append(List.of(new AuditRecord(
-                    before.timeMs(),
-                    before.zxid(),
-                    member,
-                    AuditRecord.Client.SERVICE,
-                    AuditRecord.RECORDS_LOST,
-                    List.of(),
-                    AuditRecord.OK,
-                    (lost - lostReported) + " records could not be written")));
+            String detail = (lost - lostReported) + " records could not be written";
+            append(List.of(before.notice(AuditRecord.RECORDS_LOST, detail)));
             lostReported = lost;
         }
     }

@@ -79,7 +79,7 @@ public final class TenantRecords {
         List<String> tenants =
                 record.tenants().stream().filter(visibility::seesTenant).toList();
         // The lost records may have been its own.
-        if (tenants.isEmpty() && (visibility.isEmpty() || !record.operation().equals(AuditRecord.RECORDS_LOST))) {
+        if (tenants.isEmpty() && (visibility.isEmpty() || !record.isNotice())) {
             return null;
         }
         List<String> paths =

@@ -15,7 +15,7 @@ public final class HistorySettings {
             "1024MiB",
             0,
             1L << 40,
-            "Disk space for the history, at most a tenth of the volume. The oldest files are deleted first."));
+            "Disk space for the history, at most a tenth of the volume."));
 
     private HistorySettings() {}
 }

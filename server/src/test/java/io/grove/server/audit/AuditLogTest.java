@@ -37,7 +37,7 @@ class AuditLogTest {
     }
 
     private AuditLog log() {
-        return new AuditLog("m1", folder(), true, LIMITS, clock, Runnable::run, Runnable::run);
+        return new AuditLog(folder(), true, LIMITS, clock, Runnable::run, Runnable::run);
     }
 
     private AuditRecord record(long zxid, String path) {
