@@ -65,7 +65,7 @@ final class DiskPressure implements DiskMonitor.Space {
     public void release(FileStore volume) {
         try {
             if (isLow(volume.getUsableSpace())) {
-                snapshots.history().prune(Long.MIN_VALUE);
+                snapshots.history().prune(Long.MIN_VALUE, machine.state());
             }
             if (isLow(volume.getUsableSpace()) && division.getInfo().isAlive()) {
                 releaseCovered();

@@ -48,7 +48,7 @@ final class HistoryKeeper implements KeptHistory, AutoCloseable {
 
     private void tend() {
         try {
-            long bytes = folder.prune(retention.cutoffMs());
+            long bytes = folder.prune(retention.cutoffMs(), machine.state());
             Base oldest = folder.files().list().oldestConnected();
             long timeMs = oldest == null ? 0 : timeOf(oldest.mark());
             reach = oldest == null || timeMs == 0

@@ -68,7 +68,7 @@ class HistoryTest {
         return new HistoryFolder(
                         group.settings("n1", false).storage(),
                         new HistoryFiles(group.folder("n1"), raft, () -> ensemble))
-                .prune(nowMs.get() - DAY_MS);
+                .prune(nowMs.get() - DAY_MS, member.state);
     }
 
     @Test

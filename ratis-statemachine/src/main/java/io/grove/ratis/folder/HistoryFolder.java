@@ -1,6 +1,7 @@
 package io.grove.ratis.folder;
 
 import io.grove.file.PrivateFiles;
+import io.grove.machine.MachineState;
 import io.grove.ratis.folder.HistoryFiles.Base;
 import io.grove.ratis.folder.HistoryFiles.Listing;
 import io.grove.ratis.folder.LogFiles.LogFile;
@@ -112,14 +113,24 @@ public final class HistoryFolder {
         }
     }
 
-    /** Deletes what is needless, too much or before this time, the oldest first. Returns the bytes of the rest. */
-    public synchronized long prune(long oldestMs) throws IOException {
+    /** Deletes what is needless, too much or too old, fairly among the state's tenants. Returns the bytes left. */
+    public synchronized long prune(long oldestMs, MachineState state) throws IOException {
         long bytes = bytes();
         if (bytes == 0) {
             return 0;
         }
         Listing listing = files.list();
         long allowed = allowedBytes(bytes, listing);
+        boolean isShared = !state.access().tenants().isEmpty();
+        if (isShared && bytes > allowed) {
+            HistoryThinning thinning = new HistoryThinning(listing, state);
+            Path file = thinning.next(listing, files.kept(), allowed);
+            while (file != null && bytes() > allowed) {
+                Files.deleteIfExists(file);
+                listing = files.list();
+                file = thinning.next(listing, files.kept(), allowed);
+            }
+        }
         List<Base> bases = thin(listing);
         for (int at = 0; at < bases.size(); at++) {
             deleteBefore(bases.get(at).mark().index());
@@ -127,8 +138,9 @@ public final class HistoryFolder {
             Base after = at + 1 < bases.size() ? bases.get(at + 1) : null;
             if (after == null
                     || (bytes <= allowed
-                            && after.mark().timeMs() > oldestMs
-                            && listing.connects(bases.get(at), after.mark().index()))) {
+                            && (listing.connects(bases.get(at), after.mark().index())
+                                    ? after.mark().timeMs() > oldestMs
+                                    : isShared && bases.get(at).mark().timeMs() > oldestMs))) {
                 break;
             }
         }
@@ -208,7 +220,7 @@ public final class HistoryFolder {
     }
 
     /** 0 for a file that is gone. */
-    private static long size(@Nullable Path file) {
+    static long size(@Nullable Path file) {
         return file == null ? 0 : file.toFile().length();
     }
 

@@ -41,6 +41,7 @@ public final class HistoryWalk {
     private Listing listing;
     private long next;
     private boolean isWanted = true;
+    private String advice = "";
 
     /** The entries of a running log, whose open file is being written. */
     public interface OpenLog {
@@ -72,7 +73,16 @@ public final class HistoryWalk {
         try (InputStream snapshot = open(base)) {
             sink.begin(base.mark(), snapshot);
         }
-        return after(base.mark().index());
+        Mark mark = base.mark();
+        // A kept snapshot is verified by its seal and its own digest. A time could also mean a later, missing command.
+        if (base.snapshot() != null && base.snapshot().startsWith(files.kept()) && !listing.connects(base, lastIndex)) {
+            if (moment.zxid() != mark.zxid()) {
+                advice = "; --at " + mark.zxid() + " selects the last state before the gap, " + mark;
+            } else if (!sink.mark(mark)) {
+                return false;
+            }
+        }
+        return after(mark.index());
     }
 
     /** A restored state has the time of its backup, but this ensemble knows nothing until its own first command. */
@@ -147,7 +157,7 @@ public final class HistoryWalk {
                     LogFile file = listing.logOf(next);
                     String what = file == null
                             ? "the file with log entry " + next
-                                    + " is missing from the history, or belongs to another history"
+                                    + " is missing: it was pruned or deleted, or belongs to another history"
                             : "log file " + file.path().getFileName() + " is damaged at entry " + next;
                     throw gap(what, next);
                 }
@@ -186,6 +196,7 @@ public final class HistoryWalk {
         }
         if (!marks.isEmpty() && marks.peek().index() == next) {
             isWanted = sink.mark(marks.remove());
+            advice = "";
         }
         next++;
     }
@@ -196,8 +207,8 @@ public final class HistoryWalk {
                 .map(Base::mark)
                 .filter(mark -> mark.index() >= index)
                 .findFirst()
-                .map(mark ->
-                        new HistoryException(what + (index < 0 ? ": it begins at " : "; it resumes at ") + mark, mark))
+                .map(mark -> new HistoryException(
+                        what + (index < 0 ? ": it begins at " : "; it resumes at ") + mark + advice, mark))
                 .orElseGet(() -> new HistoryException(what, null));
     }
 }

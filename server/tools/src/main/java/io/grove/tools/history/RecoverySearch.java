@@ -57,7 +57,8 @@ final class RecoverySearch implements Replay.Listener {
 
     /** Reads the history. A gap after the moment hides only numbers, so it is named and passed. */
     Recovery in(History history, Replay.Progress progress) throws IOException {
-        List<String> unknown = new ArrayList<>();
+        List<String> unknown = List.of();
+        long knownZxid = Long.MAX_VALUE;
         for (Moment from = moment; ; ) {
             try {
                 history.read(from, new Replay(this, progress));
@@ -67,7 +68,9 @@ final class RecoverySearch implements Replay.Listener {
                 Mark next = gap.resumesAt()
                         .filter(mark -> isFound && !mark.isWithin(failed))
                         .orElseThrow(() -> gap);
-                unknown.add("versions and sequence numbers that were used between zxid " + end.zxid() + " and "
+                // A thinned history has many gaps, so one sentence covers them all.
+                knownZxid = Math.min(knownZxid, end.zxid());
+                unknown = List.of("versions and sequence numbers that were used between zxid " + knownZxid + " and "
                         + next.zxid() + " are unknown, and may repeat: " + gap.getMessage());
                 // A deletion within the gap would hide the numbers up to it.
                 noteEnd(branch(search.found().state(), source));

@@ -1,0 +1,193 @@
+package io.grove.ratis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.grove.access.AccessEdit;
+import io.grove.access.PathMode;
+import io.grove.access.Tenant;
+import io.grove.command.Batch;
+import io.grove.command.Command;
+import io.grove.command.CommandEnvelope;
+import io.grove.command.Expected;
+import io.grove.history.History;
+import io.grove.history.HistoryException;
+import io.grove.history.Moment;
+import io.grove.history.Replay;
+import io.grove.machine.MachineState;
+import io.grove.ratis.folder.HistoryFiles;
+import io.grove.ratis.folder.HistoryFolder;
+import io.grove.ratis.folder.RatisSettings;
+import io.grove.ratis.folder.SnapshotFiles;
+import io.grove.tree.ZnodePath;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a flood leaves of a history that tenants share. Each snapshot interval of the flood fills one log file. */
+@Timeout(120)
+class HistoryThinningTest {
+    private static final long BYTES_MAX = 6 << 20;
+    private static final long HOUR_MS = 3_600_000;
+    private static final List<String> TENANTS = List.of("noisy", "quiet", "a", "b", "c", "d");
+
+    @TempDir
+    Path folder;
+
+    private TestGroup group;
+    private TestHistory past;
+    private TestMember member;
+    private History history;
+    private String ensemble;
+    private long timeMs = TestGroup.START_MS;
+
+    @BeforeEach
+    void start() throws Exception {
+        group = new TestGroup(folder, 1);
+        past = new TestHistory(group, 1);
+        member = group.start().awaitLeader();
+        ensemble = member.node.ensemble().orElseThrow().toString();
+        history = new StoppedHistory(group.folder("n1"));
+        write(new Command.RaiseFeatureLevel(2));
+        List<AccessEdit> edits = new ArrayList<>();
+        for (String name : TENANTS) {
+            Tenant tenant = new Tenant(name, new ZnodePath("/" + name), Tenant.Limits.NONE, false);
+            edits.add(new AccessEdit.AddRole(tenant.ownerRole()));
+            edits.add(new AccessEdit.SetMode(tenant.root(), PathMode.REPORT));
+            edits.add(new AccessEdit.SetTenant(tenant));
+        }
+        write(new Command.ChangeAccess(edits, OptionalLong.empty()));
+        assertThat(member.state.access().tenants().size()).isEqualTo(TENANTS.size());
+    }
+
+    @AfterEach
+    void stop() {
+        group.close();
+    }
+
+    private long write(Command command) throws Exception {
+        timeMs += 1_000;
+        member.node
+                .propose(new Batch(timeMs, List.of(CommandEnvelope.ofEnsemble(command))))
+                .get();
+        return member.state.zxid();
+    }
+
+    private long set(String path, int bytes) throws Exception {
+        return write(new Command.SetData(new ZnodePath(path), new byte[bytes], Expected.ANY));
+    }
+
+    /** Returns the zxids of the snapshots. */
+    private List<Long> flood(int intervals) throws Exception {
+        List<Long> snapshots = new ArrayList<>();
+        for (int i = 0; i < intervals; i++) {
+            set("/noisy", 900 << 10);
+            snapshots.add(set("/noisy", 0));
+            member.node.takeSnapshot().get();
+        }
+        return snapshots;
+    }
+
+    private long createAndDelete(String path) throws Exception {
+        write(TestMember.batch(1, path).envelopes().get(0).command());
+        return write(new Command.Delete(new ZnodePath(path), Expected.ANY));
+    }
+
+    private long stopAndPrune(MachineState state) throws Exception {
+        group.close("n1");
+        return prune(0, state);
+    }
+
+    private long prune(long oldestMs, MachineState state) throws Exception {
+        group.history = new RatisSettings.History(24 * HOUR_MS, BYTES_MAX, () -> 0);
+        Path raft =
+                SnapshotFiles.entries(group.folder("n1").resolve("raft"), "").get(0);
+        HistoryFiles files = new HistoryFiles(group.folder("n1"), raft, () -> ensemble);
+        return new HistoryFolder(group.settings("n1", false).storage(), files).prune(oldestMs, state);
+    }
+
+    /** The zxids whose states are rejected. All other states are compared with the member's. */
+    private List<Long> rejected() throws Exception {
+        return past.refused(history, member.state.zxid(), 1);
+    }
+
+    @Test
+    void aTenantsLatestDeletionSurvivesAFloodAlthoughItKeepsWriting() throws Exception {
+        write(TestMember.batch(1, "/quiet/status").envelopes().get(0).command());
+        flood(4);
+        long deletion = createAndDelete("/quiet/routes");
+        for (int i = 0; i < 14; i++) {
+            set("/quiet/status", 1);
+            flood(1);
+        }
+
+        assertThat(stopAndPrune(member.state)).isBetween(BYTES_MAX / 2, BYTES_MAX);
+
+        assertThat(rejected()).isNotEmpty().doesNotContain(deletion - 1, deletion);
+    }
+
+    @Test
+    void olderChangesOfManyTenantsDoNotDisplaceTheNewestIntervals() throws Exception {
+        for (String tenant : TENANTS) {
+            set("/" + tenant, 1);
+            flood(3);
+        }
+        List<Long> snapshots = flood(4);
+
+        stopAndPrune(member.state);
+
+        assertThat(rejected()).isNotEmpty().allMatch(zxid -> zxid < snapshots.get(0));
+    }
+
+    @Test
+    void aQuietPeriodSurvivesAFloodAlthoughItsChangesLeftNoTrace() throws Exception {
+        flood(2);
+        long deletion = createAndDelete("/quiet/routes");
+        timeMs += HOUR_MS;
+        flood(14);
+        createAndDelete("/quiet/other");
+
+        stopAndPrune(member.state);
+
+        assertThat(rejected()).isNotEmpty().doesNotContain(deletion - 1);
+    }
+
+    @Test
+    void checkpointsAreReadByTheirZxidAndNeverForALaterMoment() throws Exception {
+        List<Long> snapshots = flood(30);
+        stopAndPrune(member.state);
+        List<Long> rejected = rejected();
+
+        List<Long> inGaps = snapshots.stream()
+                .filter(zxid -> rejected.containsAll(List.of(zxid - 1, zxid + 1)))
+                .toList();
+        List<Long> checkpoints =
+                inGaps.stream().filter(zxid -> !rejected.contains(zxid)).toList();
+        assertThat(checkpoints).as("older checkpoints are thinned").hasSizeBetween(5, inGaps.size() - 3);
+        long checkpoint = checkpoints.get(1);
+        assertThatThrownBy(() -> past.assertRight(history, checkpoint + 1))
+                .hasMessageContaining("--at " + checkpoint + " selects the last state before the gap");
+        Moment byTime = new Moment(Long.MAX_VALUE, TestGroup.START_MS + checkpoint * 1_000 + 1_500);
+        assertThatThrownBy(() -> history.stateAt(byTime, Replay.Progress.NONE)).isInstanceOf(HistoryException.class);
+
+        prune(TestGroup.START_MS + checkpoint * 1_000, member.state);
+        assertThat(rejected()).as("checkpoints expire").contains(checkpoint).doesNotContain(checkpoints.get(2));
+    }
+
+    @Test
+    void withoutTenantsTheOldestPartIsDeleted() throws Exception {
+        long deletion = createAndDelete("/quiet/routes");
+        flood(14);
+
+        stopAndPrune(MachineState.EMPTY);
+
+        List<Long> rejected = rejected();
+        assertThat(rejected).contains(deletion).endsWith(rejected.size() - 1L);
+    }
+}
