@@ -298,19 +298,18 @@ final class RequestIntake {
     }
 
     /**
-     * The reply in a form that this client knows. Old clients do not survive the error of quotas. So it is not sent
-     * where quotas only warn, nor for a full state, which needs no quota and can meet every client.
+     * The reply in a form that every client knows. Clients before 3.7 crash or hang on QUOTAEXCEEDED, so it is sent
+     * only for an enforced quota of a path, as in ZooKeeper, and never for a limit that only Grove has.
      */
     Reply understandable(RequestInProgress inProgress, Reply reply) {
         if (!(reply instanceof Refusal refusal) || refusal.reason() != RefusalReason.QUOTA_EXCEEDED) {
             return reply;
         }
-        boolean isOfQuota = !StateFull.isNamedBy(refusal.metadata());
-        if (isOfQuota) {
+        if (!StateFull.isNamedBy(refusal.metadata())) {
             String path = inProgress.paths().get(Math.max(0, refusal.failedOperation()));
             endpoint.connections().quotaRefused(topName(path));
         }
-        return isQuotaEnforced && isOfQuota
+        return isQuotaEnforced && refusal.metadata().containsKey("quota_path")
                 ? refusal
                 : new Refusal(
                         RefusalReason.BAD_ARGUMENTS,
