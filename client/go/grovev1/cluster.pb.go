@@ -1297,7 +1297,7 @@ type MemberSetup struct {
 	// Identities that name no particular client, but have ADMIN on `/zookeeper` or a duty: `world:anyone`, networks,
 	// and the Kubernetes groups of all service accounts.
 	BroadAdministrators []string `protobuf:"bytes,2,rep,name=broad_administrators,json=broadAdministrators,proto3" json:"broad_administrators,omitempty"`
-	// The sum of all tenants' byte limits.
+	// The state size that all tenants need to reach their byte and znode limits, including the overhead per znode.
 	TenantBytes int64 `protobuf:"varint,3,opt,name=tenant_bytes,json=tenantBytes,proto3" json:"tenant_bytes,omitempty"`
 	// The maximum heap size.
 	HeapBytes int64 `protobuf:"varint,4,opt,name=heap_bytes,json=heapBytes,proto3" json:"heap_bytes,omitempty"`
@@ -1307,8 +1307,10 @@ type MemberSetup struct {
 	DiskNeededBytes int64 `protobuf:"varint,6,opt,name=disk_needed_bytes,json=diskNeededBytes,proto3" json:"disk_needed_bytes,omitempty"`
 	// Why this member's scheduled backups do not work; empty if they do, or if `backup.folder` is not set.
 	BackupProblem string `protobuf:"bytes,7,opt,name=backup_problem,json=backupProblem,proto3" json:"backup_problem,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	// The sum of all tenants' session limits.
+	TenantSessions int64 `protobuf:"varint,8,opt,name=tenant_sessions,json=tenantSessions,proto3" json:"tenant_sessions,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *MemberSetup) Reset() {
@@ -1388,6 +1390,13 @@ func (x *MemberSetup) GetBackupProblem() string {
 		return x.BackupProblem
 	}
 	return ""
+}
+
+func (x *MemberSetup) GetTenantSessions() int64 {
+	if x != nil {
+		return x.TenantSessions
+	}
+	return 0
 }
 
 // The oldest state from which a member's history has no gap.
@@ -2828,7 +2837,7 @@ const file_grove_v1_cluster_proto_rawDesc = "" +
 	"\ahistory\x18\x1a \x01(\v2\x16.grove.v1.HistoryReachR\ahistory\x125\n" +
 	"\vzone_advice\x18\x1b \x01(\v2\x14.grove.v1.ZoneAdviceR\n" +
 	"zoneAdvice\x12+\n" +
-	"\x05setup\x18\x1c \x01(\v2\x15.grove.v1.MemberSetupR\x05setup\"\xad\x02\n" +
+	"\x05setup\x18\x1c \x01(\v2\x15.grove.v1.MemberSetupR\x05setup\"\xd6\x02\n" +
 	"\vMemberSetup\x127\n" +
 	"\x17authentication_required\x18\x01 \x01(\bR\x16authenticationRequired\x121\n" +
 	"\x14broad_administrators\x18\x02 \x03(\tR\x13broadAdministrators\x12!\n" +
@@ -2838,7 +2847,8 @@ const file_grove_v1_cluster_proto_rawDesc = "" +
 	"\n" +
 	"disk_bytes\x18\x05 \x01(\x03R\tdiskBytes\x12*\n" +
 	"\x11disk_needed_bytes\x18\x06 \x01(\x03R\x0fdiskNeededBytes\x12%\n" +
-	"\x0ebackup_problem\x18\a \x01(\tR\rbackupProblem\"Q\n" +
+	"\x0ebackup_problem\x18\a \x01(\tR\rbackupProblem\x12'\n" +
+	"\x0ftenant_sessions\x18\b \x01(\x03R\x0etenantSessions\"Q\n" +
 	"\fHistoryReach\x12\x12\n" +
 	"\x04zxid\x18\x01 \x01(\x03R\x04zxid\x12\x17\n" +
 	"\atime_ms\x18\x02 \x01(\x03R\x06timeMs\x12\x14\n" +

@@ -49,6 +49,9 @@ public final class HeapBytes {
     /** The header of an array, and its average padding. */
     private static final int ARRAY = 20;
 
+    /** The least that a znode takes in addition to its name and data. */
+    public static final int ZNODE_OVERHEAD_MIN = ZNODE + STRING + ARRAY;
+
     /** The collector gives whole regions to an array of half a region or more. No region is smaller than this. */
     private static final int REGION = 1 << 20;
 
@@ -95,7 +98,7 @@ public final class HeapBytes {
 
     /** The least that the znodes of a tenant need. */
     public static long ofTenantMin(Tenant tenant, ZnodeTree tree) {
-        return tenant.bytesIn(tree) + tenant.znodesIn(tree) * (ZNODE + STRING + ARRAY);
+        return tenant.bytesIn(tree) + tenant.znodesIn(tree) * ZNODE_OVERHEAD_MIN;
     }
 
     static long ofQuota(ZnodePath path) {

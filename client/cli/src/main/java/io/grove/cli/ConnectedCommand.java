@@ -82,12 +82,17 @@ public abstract class ConnectedCommand extends BaseCommand {
         return statuses().stream().anyMatch(status -> status.state().featureLevel() >= FIRST_NUMBERS_LEVEL);
     }
 
+    /** The quick survey; if no member answers it, one with the full timeout. */
+    public final EnsembleSurvey answeredSurvey() {
+        EnsembleSurvey quick = quickSurvey();
+        return quick.answers().isEmpty()
+                ? EnsembleSurvey.of(connection().clientConfig(), connection().hasServers())
+                : quick;
+    }
+
     /** The status of at least one member, before a command writes. */
     public final List<MemberStatus> statuses() {
-        EnsembleSurvey survey = quickSurvey();
-        if (survey.answers().isEmpty()) {
-            survey = EnsembleSurvey.of(connection().clientConfig(), connection().hasServers());
-        }
+        EnsembleSurvey survey = answeredSurvey();
         if (survey.answers().isEmpty()) {
             throw new GroveException(Reason.REQUEST_TIMEOUT, "no member reports its status; nothing was changed");
         }

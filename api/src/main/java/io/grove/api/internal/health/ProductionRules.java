@@ -17,6 +17,9 @@ import java.util.TreeSet;
 
 /** The production checklist, for {@code grove doctor} and the console. A check that lacks its facts never passes. */
 public final class ProductionRules {
+    /** The name of the finding that the tenants' limits exceed the ensemble's capacity. */
+    public static final String OVERCOMMITTED = "GroveTenantsOvercommitted";
+
     /** The members that each finding applies to, so that equal findings are reported once. */
     private final Map<Finding, Set<String>> found = new LinkedHashMap<>();
 
@@ -64,10 +67,17 @@ public final class ProductionRules {
         }
         long promised = status.getSetup().getTenantBytes();
         if (promised > status.getStateBytesMax()) {
-            String sentence = "the tenants' byte limits add up to " + mib(promised) + ", but state.bytes.max is "
+            String sentence = "the tenants' byte and znode limits need " + mib(promised) + ", but state.bytes.max is "
                     + mib(status.getStateBytesMax());
-            String next = "lower the limits with 'grove tenant set NAME --bytes SIZE', or raise GROVE_HEAP";
-            add("", "GroveTenantsOvercommitted", sentence, next);
+            String next = "lower the limits with 'grove tenant set NAME --bytes SIZE --znodes N', or raise GROVE_HEAP";
+            add("", OVERCOMMITTED, sentence, next);
+        }
+        long sessions = status.getSetup().getTenantSessions();
+        if (sessions > status.getHealth().getSessionsMax()) {
+            String sentence = "the tenants' session limits add up to " + sessions + ", but sessions.max is "
+                    + status.getHealth().getSessionsMax();
+            String next = "lower the limits with 'grove tenant set NAME --sessions N', or raise sessions.max";
+            add("", OVERCOMMITTED, sentence, next);
         }
     }
 

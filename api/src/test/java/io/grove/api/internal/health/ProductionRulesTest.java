@@ -91,8 +91,8 @@ class ProductionRulesTest {
         assertThat(found())
                 .containsExactly(
                         "GroveOpenAdministration: every authenticated client has administrative rights",
-                        "GroveTenantsOvercommitted: the tenants' byte limits add up to 101 MiB, but state.bytes.max is"
-                                + " 100 MiB");
+                        "GroveTenantsOvercommitted: the tenants' byte and znode limits need 101 MiB, but"
+                                + " state.bytes.max is 100 MiB");
     }
 
     @Test

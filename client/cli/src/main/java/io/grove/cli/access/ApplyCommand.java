@@ -102,6 +102,9 @@ public final class ApplyCommand extends ConnectedCommand {
         try (GroveAdmin admin = Grove.admin(config)) {
             PolicyChanges.apply(admin, wanted, isPruning, isDryRun, output());
         }
+        if (!isDryRun && !wanted.tenants().isEmpty()) {
+            TenantChange.warnIfOvercommitted(this);
+        }
         return done();
     }
 

@@ -1,5 +1,7 @@
 package io.grove.cli.access;
 
+import io.grove.api.internal.health.ProductionRules;
+import io.grove.cli.ConnectedCommand;
 import io.grove.cli.Output;
 import io.grove.cli.policy.PolicyWords;
 import io.grove.cli.policy.TenantLimit;
@@ -40,7 +42,7 @@ abstract class TenantChange extends NewSecrets {
                     + " added, and its secret is printed once.")
     private List<Identity> owners = new ArrayList<>();
 
-    @Option(names = "--bytes", paramLabel = "SIZE", description = "Limit on data, names and ACLs, such as 200MiB.")
+    @Option(names = "--bytes", paramLabel = "SIZE", description = "Limit on data, names and ACLs, such as 20MiB.")
     private @Nullable String bytes;
 
     @Option(names = "--znodes", paramLabel = "N", description = "Znode limit, including the root.")
@@ -129,6 +131,15 @@ abstract class TenantChange extends NewSecrets {
             // The change is done, and the exit code has to say so.
             output().warning("could not compare the tenant's usage with its limits: " + e.getMessage());
         }
+        warnIfOvercommitted(this);
+    }
+
+    /** Warns if the ensemble cannot hold all tenants at their limits, as {@code grove doctor} does. */
+    static void warnIfOvercommitted(ConnectedCommand command) {
+        command.answeredSurvey().production(command.connection().clientConfig()).stream()
+                .filter(finding -> finding.name().equals(ProductionRules.OVERCOMMITTED))
+                .forEach(finding -> command.output()
+                        .warning(finding.sentence() + "; " + finding.next().command()));
     }
 
     /** Adds a tenant. */

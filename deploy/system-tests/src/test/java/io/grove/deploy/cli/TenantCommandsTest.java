@@ -21,6 +21,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -105,6 +110,21 @@ class TenantCommandsTest {
     }
 
     @Test
+    void aZooKeeperClientOfAFullTenantGetsAnErrorThatAllVersionsKnow() throws Exception {
+        root.ok(words("tenant add old --znodes 1 --bytes 100 --owner world:anyone"));
+        Op create = Op.create("/old/a", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        ZooKeeper client = new ZooKeeper("127.0.0.1:" + ensemble.zookeeperPort("m1"), 30_000, event -> {});
+        try {
+            assertThatThrownBy(() -> client.setData("/old", new byte[200], -1))
+                    .isInstanceOf(KeeperException.BadArgumentsException.class);
+            assertThatThrownBy(() -> client.multi(List.of(Op.check("/old", -1), create)))
+                    .isInstanceOf(KeeperException.BadArgumentsException.class);
+        } finally {
+            client.close();
+        }
+    }
+
+    @Test
     void aWriteWithoutAPlaceFailsAndItsSessionContinues() throws Exception {
         root.ok(words("tenant add full --sessions 1 --owner world:anyone"));
         ClientConfig config = ClientConfig.of(ensemble.channel("m1").authority());
@@ -152,6 +172,20 @@ class TenantCommandsTest {
         assertThat(metrics()).doesNotContain("tenant=\"billing\"").contains("tenant=\"other\"");
         root.ok("tenant", "remove", "other", "--open");
         stranger.ok("stat", "/other");
+    }
+
+    @Test
+    void limitsThatTheEnsembleCannotHoldGetAWarning() throws IOException {
+        assertThat(root.run(words("tenant add big --bytes 1MiB --sessions 60000"))
+                        .err())
+                .doesNotContain("warning");
+
+        assertThat(root.run(words("tenant add next --sessions 60000")).err())
+                .contains("warning", "120000", "sessions.max is 100000");
+        assertThat(root.run(words("tenant set big --znodes 1000000000")).err()).contains("state.bytes.max");
+        Outcome applied = root.run("apply", "--prune", file("access: {tenants: {big: {bytes: 1000GiB}}}"));
+        assertThat(applied.exitCode()).isZero();
+        assertThat(applied.err()).contains("state.bytes.max").doesNotContain("sessions.max");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.grove.server.endpoint.grpc;
 import io.grove.access.Duty;
 import io.grove.access.Tenant;
 import io.grove.api.v1.MemberSetup;
+import io.grove.machine.HeapBytes;
 import io.grove.machine.MachineState;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.HistorySettings;
@@ -28,13 +29,17 @@ final class SetupMapping {
         long volume = services.config().get(Settings.DATA).toFile().getTotalSpace();
         // A sum of doubles cannot overflow.
         double tenantBytes = 0;
+        double tenantSessions = 0;
         for (Map.Entry<String, Tenant> tenant : state.access().tenants()) {
-            tenantBytes += (double) tenant.getValue().limits().bytes();
+            Tenant.Limits limits = tenant.getValue().limits();
+            tenantBytes += (double) limits.bytes() + (double) limits.znodes() * HeapBytes.ZNODE_OVERHEAD_MIN;
+            tenantSessions += (double) limits.sessions();
         }
         return MemberSetup.newBuilder()
                 .setAuthenticationRequired(services.config().get(Settings.AUTHENTICATION_REQUIRED))
                 .addAllBroadAdministrators(broadAdministrators(state))
                 .setTenantBytes((long) tenantBytes)
+                .setTenantSessions((long) tenantSessions)
                 .setHeapBytes(Runtime.getRuntime().maxMemory())
                 .setDiskBytes(volume)
                 .setDiskNeededBytes(diskNeeded(services, volume))
