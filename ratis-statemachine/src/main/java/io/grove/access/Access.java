@@ -14,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -131,6 +132,27 @@ public final class Access {
             }
         }
         return owned;
+    }
+
+    /**
+     * The tenant that contains every path at which a role lets the caller write; null if there is no such tenant. The
+     * roles of {@code world:anyone} are ignored, because they say nothing about the caller's team.
+     */
+    public @Nullable Tenant homeTenant() {
+        Tenant home = null;
+        for (String name : roleNames()) {
+            Role role = Objects.requireNonNull(table.roles().get(name));
+            for (var grant : role.grants()) {
+                if (grant.getValue() != Permission.READ.bit() && !role.members().containsKey(Identity.ANYONE)) {
+                    Tenant tenant = table.tenantAt(grant.getKey().value());
+                    if (tenant == null || (home != null && !home.equals(tenant))) {
+                        return null;
+                    }
+                    home = tenant;
+                }
+            }
+        }
+        return home;
     }
 
     /** Whether a list gives a permission. That alone allows nothing: the path has to be granted, too. */

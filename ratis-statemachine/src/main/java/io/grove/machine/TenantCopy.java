@@ -77,19 +77,22 @@ public record TenantCopy(MachineState state, Tenant tenant) {
         return Znode.created(NodeKind.PERSISTENT, SessionId.NONE, 0, Acl.OPEN, null, 0, 0);
     }
 
-    /** The sessions that end when a tenant leaves: its own, and all with an ephemeral in its subtree. */
+    /** The sessions that end when a tenant leaves: all with an ephemeral in its subtree, and its own without any. */
     public static List<SessionId> sessionsOf(MachineState state, Tenant tenant) {
         List<SessionId> ids = new ArrayList<>();
         for (Session session : state.sessions()) {
-            if (session.tenant().equals(tenant.name()) || hasEphemeralIn(state.sessions(), session, tenant)) {
+            if (hasEphemeralIn(state.sessions(), session.id(), tenant)
+                    || (session.tenant().equals(tenant.name())
+                            && state.sessions().ephemeralCount(session.id()) == 0)) {
                 ids.add(session.id());
             }
         }
         return ids;
     }
 
-    static boolean hasEphemeralIn(SessionTable sessions, Session session, Tenant tenant) {
-        for (var ephemeral : sessions.ephemeralsByPath(session.id()).entriesFrom(tenant.root())) {
+    /** Whether a session owns an ephemeral in the subtree of a tenant. */
+    public static boolean hasEphemeralIn(SessionTable sessions, SessionId session, Tenant tenant) {
+        for (var ephemeral : sessions.ephemeralsByPath(session).entriesFrom(tenant.root())) {
             // Other paths that begin with the same text may come before those of the subtree.
             if (ephemeral.getKey().isWithin(tenant.root())) {
                 return true;

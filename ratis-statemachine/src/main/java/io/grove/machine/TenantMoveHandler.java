@@ -107,7 +107,7 @@ final class TenantMoveHandler implements Handler<Command.MoveTenant> {
         if (moveState.phase() != Phase.LEFT) {
             long leaseMs = 0;
             for (Session session : draft.sessions()) {
-                if (TenantCopy.hasEphemeralIn(draft.sessions(), session, tenant)) {
+                if (TenantCopy.hasEphemeralIn(draft.sessions(), session.id(), tenant)) {
                     leaseMs = Math.max(leaseMs, session.terms().timeoutMs());
                 }
             }

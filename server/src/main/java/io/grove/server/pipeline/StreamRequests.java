@@ -93,7 +93,7 @@ final class StreamRequests {
         Bill bill = isResuming && request instanceof Request.AddWatch add
                 ? tenant.billOfResumed(add.watch())
                 : tenant.bill(isWrite && refusal != null ? StreamWrites.REFUSED : request);
-        Reply.Refusal noPlace = refusal == null ? tenant.join(bill) : null;
+        Reply.Refusal noPlace = refusal == null ? tenant.join(request, bill) : null;
         if (noPlace != null && !connection.kind().repeatsRequests()) {
             return noPlace;
         }

@@ -1,5 +1,7 @@
 package io.grove.server.pipeline;
 
+import io.grove.access.Access;
+import io.grove.access.AccessTable;
 import io.grove.access.Tenant;
 import io.grove.server.request.Reply;
 import io.grove.server.request.Request;
@@ -10,6 +12,7 @@ import io.grove.server.tenant.Billing;
 import io.grove.server.tenant.Tenants;
 import io.grove.server.tenant.Ticket;
 import io.grove.server.watch.Watch;
+import io.grove.tree.Caller;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -29,6 +32,12 @@ final class StreamTenant {
 
     /** The session keeps its tenant while the policy has this version, unless it joins one; -1 while it does. */
     private volatile long settledVersion = -1;
+
+    private volatile boolean hasWaitedForSlot;
+    private volatile Home home = new Home(-1, Caller.ANONYMOUS, null);
+
+    /** The caller's home tenant at a policy version, cached because every read without a tenant needs it. */
+    private record Home(long version, Caller caller, @Nullable Tenant tenant) {}
 
     /** A request that has to wait. */
     final class Wait {
@@ -96,19 +105,40 @@ final class StreamTenant {
         return new Bill(bill(new Request.RearmWatches(0, List.of(watch))).charges(), Bill.Kind.FREE);
     }
 
-    /** Gives the session to the tenant of a request, unless it has one; returns null, or the refusal. Needs no lock. */
-    Reply.@Nullable Refusal join(Bill bill) {
+    /** Assigns the session to a tenant if this request decides it; returns null, or the refusal. Needs no lock. */
+    Reply.@Nullable Refusal join(Request request, Bill bill) {
         if (bill.charges().isEmpty() || !connection.owner().tenant().isEmpty()) {
             return null;
         }
-        Reply.Refusal refusal = tenants.sessions().join(connection.sessionId(), connection.caller(), bill);
+        Tenant tenant = request instanceof Request.Write write
+                ? tenants.sessions().tenantChangedBy(connection.caller(), write.command())
+                : homeTenantIn(bill);
+        if (tenant == null) {
+            return null;
+        }
+        Reply.Refusal refusal = tenants.sessions().join(connection.sessionId(), connection.caller(), tenant, bill);
         if (refusal == null) {
             settledVersion = -1;
             follow();
-        } else if (connection.kind().repeatsRequests()) {
-            tenants.throttle().countRefusal(bill.charges().get(0).tenant());
+        } else if (connection.kind().repeatsRequests() || !hasWaitedForSlot) {
+            hasWaitedForSlot = true; // A ZooKeeper client's request is retried many times, and counted once.
+            tenants.throttle().countRefusal(tenant);
         }
         return refusal;
+    }
+
+    private @Nullable Tenant homeTenantIn(Bill bill) {
+        AccessTable policy = state.current().access();
+        Caller caller = connection.caller();
+        if (home.version() != policy.version() || !home.caller().equals(caller)) {
+            home = new Home(policy.version(), caller, Access.of(policy, caller).homeTenant());
+        }
+        for (Bill.Charge charge : bill.charges()) {
+            if (charge.tenant().equals(home.tenant())) {
+                return charge.tenant();
+            }
+        }
+        return null;
     }
 
     /** Tries to serve a request that need not wait, and counts it if that succeeds. Needs no lock. */

@@ -57,9 +57,10 @@ record TenantCalls(LocalState state, Tenants tenants, AdmissionController admiss
         if (named == null || session == null || !SecretHash.matches(session.secretHash(), named.secret())) {
             return null;
         }
-        Reply.Refusal refusal = tenants.sessions().join(session.id(), caller, bill);
-        if (refusal != null) {
-            tenants.throttle().countRefusal(bill.charges().get(0).tenant());
+        Tenant tenant = tenants.sessions().tenantChangedBy(caller, ((Request.Write) request).command());
+        Reply.Refusal refusal = tenant == null ? null : tenants.sessions().join(session.id(), caller, tenant, bill);
+        if (tenant != null && refusal != null) {
+            tenants.throttle().countRefusal(tenant);
         }
         return refusal;
     }

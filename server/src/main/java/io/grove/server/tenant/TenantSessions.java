@@ -2,7 +2,10 @@ package io.grove.server.tenant;
 
 import io.grove.access.Tenant;
 import io.grove.command.Command;
+import io.grove.command.CommandKind;
+import io.grove.machine.Dispatch;
 import io.grove.machine.MachineState;
+import io.grove.machine.TenantCopy;
 import io.grove.server.request.Overload;
 import io.grove.server.request.Reply;
 import io.grove.server.shares.Owner;
@@ -10,15 +13,17 @@ import io.grove.server.state.LocalState;
 import io.grove.server.write.InternalSession;
 import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
-import io.grove.tree.ZnodePath;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives each session to the first tenant in whose subtree it makes a request with a grant. The sessions of
- * administrators belong to no tenant, so that they can work in one that has all its sessions. A session that has an
- * ephemeral there already is served without a place, because it may hold a lock.
+ * Assigns a session to the first tenant in which it writes with a grant, or to its caller's home tenant when it
+ * reads there. Administrators' sessions belong to no tenant, so that they can work in a full one. A session
+ * that already has an ephemeral in the tenant is served without a slot, because it may hold a lock.
  *
  * <p>The request does not wait for the log. If two members fill the last place at the same time, the state machine
  * refuses one of them, and that session's next request is refused. Thread-safe.
@@ -28,6 +33,9 @@ public final class TenantSessions {
 
     /** A tenant may have no more than this many times the places that are free in the ensemble. */
     private static final int TIMES_FREE_MAX = 4;
+
+    /** The operations of a multi that change nothing. */
+    private static final Set<CommandKind> READS = EnumSet.range(CommandKind.CHECK, CommandKind.READ_CHILDREN);
 
     private final LocalState state;
     private final InternalSession internal;
@@ -62,34 +70,30 @@ public final class TenantSessions {
         return joining.containsKey(id);
     }
 
-    /** Gives a session to the first tenant of a bill, unless it has one; returns null, or the refusal. */
-    public Reply.@Nullable Refusal join(SessionId id, Caller caller, Bill bill) {
-        if (bill.charges().isEmpty()
-                || bill.kind() == Bill.Kind.FREE
-                || !tenantOf(id).isEmpty()) {
-            return null;
-        }
+    /** The first tenant in which a write changes something with a grant; null if there is none. */
+    public @Nullable Tenant tenantChangedBy(Caller caller, Command write) {
         MachineState current = state.current();
-        Tenant tenant = bill.charges().get(0).tenant();
-        if (current.accessOf(caller).isAdministrator(current.tree())) {
+        for (Command part : write instanceof Command.Multi multi ? multi.operations() : List.of(write)) {
+            Tenant tenant = current.access().tenantAt(part.target());
+            if (tenant != null && !READS.contains(part.kind()) && Dispatch.denial(current.accessOf(caller), part) == null) {
+                return tenant;
+            }
+        }
+        return null;
+    }
+
+    /** Assigns a session to a tenant, unless it has one or the bill is free; returns null, or the refusal. */
+    public Reply.@Nullable Refusal join(SessionId id, Caller caller, Tenant tenant, Bill bill) {
+        MachineState current = state.current();
+        if (bill.kind() == Bill.Kind.FREE
+                || !tenantOf(id).isEmpty()
+                || current.accessOf(caller).isAdministrator(current.tree())) {
             return null;
         }
         // Clients of ZooKeeper ask often while they wait, so a refusal needs no lock.
         Reply.Refusal refusal = refusal(tenant);
         refusal = refusal != null ? refusal : state.computeLocked(() -> propose(id, caller, tenant));
-        return refusal == null || hasEphemeral(current, id, tenant.root()) ? null : refusal;
-    }
-
-    private static boolean hasEphemeral(MachineState current, SessionId id, ZnodePath root) {
-        // Paths such as /a-b sort between /a and /a/b.
-        for (Map.Entry<ZnodePath, SessionId> next :
-                current.sessions().ephemeralsByPath(id).entriesAfter(root)) {
-            ZnodePath path = next.getKey();
-            if (path.isWithin(root) || !path.value().startsWith(root.value())) {
-                return path.isWithin(root);
-            }
-        }
-        return false;
+        return refusal == null || TenantCopy.hasEphemeralIn(current.sessions(), id, tenant) ? null : refusal;
     }
 
     private Reply.@Nullable Refusal refusal(Tenant tenant) {

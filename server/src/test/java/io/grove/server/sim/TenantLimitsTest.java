@@ -7,6 +7,8 @@ import io.grove.access.PathMode;
 import io.grove.access.Tenant.Limits;
 import io.grove.command.Command;
 import io.grove.command.Expected;
+import io.grove.machine.MachineState;
+import io.grove.machine.TenantCopy;
 import io.grove.server.pipeline.RequestPipeline;
 import io.grove.server.pipeline.SessionStream;
 import io.grove.server.request.Answer;
@@ -28,6 +30,7 @@ import io.grove.testing.States;
 import io.grove.tree.Caller;
 import io.grove.tree.CreateMode;
 import io.grove.tree.Identity;
+import io.grove.tree.Permission;
 import io.grove.tree.SessionId;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
@@ -428,6 +431,100 @@ class TenantLimitsTest {
                 .as("after OVERLOADED, released libraries would send it again without end")
                 .isEqualTo(RefusalReason.QUOTA_EXCEEDED);
         assertThat(again.replies.get(21)).isInstanceOf(Reply.Refusal.class);
+    }
+
+    private static Request lock(String path) {
+        return new Request.Write(new Command.Create(path, null, CreateMode.EPHEMERAL, SessionId.NONE), null);
+    }
+
+    private void grant(String role, Identity member, String path, int permissions) {
+        tenants.apply(List.of(
+                new AccessEdit.AddRole(role),
+                new AccessEdit.SetGrant(role, new ZnodePath(path), permissions),
+                new AccessEdit.Bind(role, member)));
+    }
+
+    /** The tenant of a new session after these requests. */
+    private String tenantAfter(Caller caller, Request... requests) {
+        Client client = new Client(0, caller, ClientKind.GROVE);
+        List.of(requests).forEach(client::send);
+        ensemble.time.advance(300);
+        assertThat(client.replies).hasSize(requests.length);
+        return ensemble.oracle.state().sessions().tenantOf(client.session);
+    }
+
+    @Test
+    void readingASharedTenantAssignsNoSessionToIt() {
+        limit("a", ANN, Limits.NONE);
+        limit("b", BEN, Limits.NONE);
+        grant("b.readers", Identity.ANYONE, "/b", Permission.READ.bit());
+        Request checkedWrite = new Request.Write(
+                new Command.Multi(List.of(
+                        new Command.CheckNotExists(new ZnodePath("/b/stop")),
+                        new Command.SetData(new ZnodePath("/a"), null, Expected.ANY))),
+                null);
+
+        assertThat(tenantAfter(ANN, get("/b"), watch(1, "/b", OptionalLong.empty()), set("/b")))
+                .isEmpty();
+        assertThat(tenantAfter(caller("reader"), get("/b"))).isEmpty();
+        assertThat(tenantAfter(ANN, get("/b"), get("/a"))).isEqualTo("a");
+        assertThat(tenantAfter(ANN, checkedWrite)).isEqualTo("a");
+    }
+
+    @Test
+    void aWriteGrantInASharedTenantDoesNotCaptureReaders() {
+        limit("a", ANN, Limits.NONE);
+        limit("b", BEN, Limits.NONE);
+        grant("b.all", Identity.ANYONE, "/b", Permission.ALL);
+        assertThat(tenantAfter(caller("stranger"), get("/b"))).isEmpty();
+        assertThat(tenantAfter(ANN, get("/b"), get("/a"))).isEqualTo("a");
+
+        grant("b.guests", ANN.identities().get(0), "/b", Permission.ALL);
+        grant("legacy", BEN.identities().get(0), "/legacy", Permission.ALL);
+
+        assertThat(tenantAfter(ANN, get("/b"), set("/a"))).isEqualTo("a");
+        assertThat(tenantAfter(BEN, get("/b"))).isEmpty();
+    }
+
+    @Test
+    void aSessionThatOnlyReadsFollowsANewGrant() {
+        limit("b", BEN, Limits.NONE);
+        grant("b.readers", Identity.ANYONE, "/b", Permission.READ.bit());
+        Client client = new Client(0, ANN, ClientKind.GROVE).send(get("/b"));
+        limit("a", ANN, Limits.NONE);
+
+        client.send(get("/a"));
+
+        ensemble.time.advance(300);
+        assertThat(ensemble.oracle.state().sessions().tenantOf(client.session)).isEqualTo("a");
+    }
+
+    @Test
+    void aTenantThatLeavesSparesSessionsWhoseLocksAreElsewhere() {
+        limit("a", ANN, Limits.NONE);
+        limit("b", BEN, Limits.NONE);
+        grant("b.all", Identity.ANYONE, "/b", Permission.ALL);
+        new Client(0, ANN, ClientKind.GROVE).send(set("/b")).send(lock("/a/lock"));
+        Client own = new Client(0, BEN, ClientKind.GROVE).send(set("/b"));
+        Client guest = new Client(0, ANN, ClientKind.GROVE).send(set("/a")).send(lock("/b/lock"));
+        ensemble.time.advance(300);
+
+        MachineState state = ensemble.oracle.state();
+        assertThat(TenantCopy.sessionsOf(state, state.access().tenants().get("b")))
+                .containsExactly(own.session, guest.session);
+    }
+
+    @Test
+    void aZooKeeperClientThatWaitsForASlotIsCountedOnce() {
+        limit("a", ANN, new Limits(0, 0, 1, 0, 0, 0));
+        new Client(0, ANN, ClientKind.GROVE).send(get("/a"));
+        Client waiting = new Client(0, ANN, ClientKind.ZOOKEEPER);
+
+        for (int retry = 0; retry < 3; retry++) {
+            assertThat(waiting.stream.submit(1, 0, get("/a"))).isNotNull();
+        }
+
+        assertThat(ensemble.cores.get(0).tenantUse("a").refused()).isEqualTo(1);
     }
 
     private static Command.ChangeAccess change(AccessEdit edit) {

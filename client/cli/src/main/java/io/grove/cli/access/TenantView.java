@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 abstract class TenantView extends PolicyCommand {
     private static final String RULES =
             "Watches and requests are shown for the busiest member. Delayed and rejected requests are counted since"
-                    + " each member started.";
+                    + " each member started. Sessions beyond a limit belong to no tenant; they count as REFUSED.";
     private static final String NEEDS =
             "Requires the observe duty; a tenant's owner sees only that tenant. Exit code 5: a member does not answer.";
 
