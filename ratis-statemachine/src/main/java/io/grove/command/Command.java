@@ -388,6 +388,11 @@ public sealed interface Command {
      *     ignored otherwise
      */
     record CloseSession(SessionId sessionId, CloseReason reason, long expectedEpoch) implements FixedSize {
+        /** Whether this kill only frees a slot. The apply of a kill ignores the epoch, so it serves as the mark. */
+        public boolean isEviction() {
+            return reason == CloseReason.KILLED && expectedEpoch != 0;
+        }
+
         @Override
         public CommandKind kind() {
             return CommandKind.CLOSE_SESSION;

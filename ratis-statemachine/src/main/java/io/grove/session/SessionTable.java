@@ -148,6 +148,11 @@ public final class SessionTable implements Iterable<Session> {
         return paths(id).size();
     }
 
+    /** Whether a client's session may be ended to free its slot: it has neither a tenant nor ephemerals. */
+    public boolean isEvictable(@Nullable Session session) {
+        return session != null && session.tenant().isEmpty() && ephemeralCount(session.id()) == 0;
+    }
+
     /** The owners of ephemerals, in the order of their ids. */
     public List<SessionId> ephemeralOwners() {
         List<SessionId> owners = new ArrayList<>(ephemerals.size());

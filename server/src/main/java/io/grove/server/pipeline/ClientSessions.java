@@ -16,6 +16,7 @@ import io.grove.server.write.InternalSession;
 import io.grove.tree.Caller;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** Opens and closes the sessions of clients: the rules for their parameters, their slots, and the commands. */
@@ -30,17 +31,14 @@ final class ClientSessions {
     private final SessionSlots slots;
 
     ClientSessions(
-            LocalState state,
-            SessionRegistry registry,
-            InternalSession internal,
-            SecretSource secrets,
-            GroveConfig config) {
+            LocalState state, SessionRegistry registry, InternalSession internal, CorePorts ports, GroveConfig config) {
         this.state = state;
         this.registry = registry;
         this.internal = internal;
-        this.secrets = secrets;
+        this.secrets = ports.secrets();
         this.config = config;
-        this.slots = new SessionSlots(config.get(Settings.SESSIONS_MAX));
+        this.slots = new SessionSlots(new SessionEviction(
+                state, registry, internal, ports.scheduler(), config.get(Settings.SESSIONS_MAX), new AtomicInteger()));
     }
 
     SessionSlots slots() {
@@ -55,11 +53,11 @@ final class ClientSessions {
      * Reserves a slot for the session, see {@link SessionSlots#reserve}. Returns null, or the reason why the session
      * may not be opened.
      */
-    Reply.@Nullable Refusal admit(OpenSessionParams params, Object opening, Owner owner) {
+    Reply.@Nullable Refusal admit(OpenSessionParams params, Object opening, Owner owner, Caller caller) {
         Reply.Refusal refusal = checkText("client_name", params.clientName());
         refusal = refusal == null ? checkLabels(params.labels()) : refusal;
         refusal = refusal == null ? checkStateShare(params.labels()) : refusal;
-        return refusal == null ? slots.reserve(opening, owner, state.current().sessions()) : refusal;
+        return refusal == null ? slots.reserve(opening, owner, caller, state.current()) : refusal;
     }
 
     /** Sessions count toward no tenant's bytes, so a leak with long labels would fill the state for all tenants. */

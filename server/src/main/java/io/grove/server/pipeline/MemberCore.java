@@ -119,7 +119,7 @@ public final class MemberCore {
                 confirmations.reporter(),
                 contact,
                 config.get(Settings.SESSIONS_MAX));
-        ClientSessions sessions = new ClientSessions(state, registry, writes.internal(), ports.secrets(), config);
+        ClientSessions sessions = new ClientSessions(state, registry, writes.internal(), ports, config);
         pipeline = new RequestPipeline(state, writes, reads, sessions, heartbeats, config, ports);
         inbox = new PeerMessages(writes, rounds, heartbeats, confirmations, duties.expirer());
         state.observe(new ApplyFanout(writes, registry, duties, clock));

@@ -8,29 +8,31 @@ import io.grove.server.request.Reply;
 import io.grove.server.shares.Owner;
 import io.grove.server.shares.Usage;
 import io.grove.server.state.AppliedObserver;
-import io.grove.session.SessionTable;
+import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the sessions of the ensemble. No session ends to make room: the last slots are kept for clients with few
- * sessions instead. A member knows the owners of the sessions that were opened or attached through it since its start.
- * Thread-safe; its lock is a leaf.
+ * Limits the sessions of the ensemble, and keeps the last slots for clients with few sessions. A member knows the
+ * owners of the sessions that were opened or attached through it since its start. Thread-safe; under its lock it only
+ * schedules tasks.
  */
 final class SessionSlots implements AppliedObserver {
     private static final long RETRY_AFTER_MS = 1_000;
 
     private final int sessionsMax;
+    private final SessionEviction eviction;
 
     // Guarded by this object.
     private final Usage usage = new Usage();
     private final Map<SessionId, Owner> owners = new HashMap<>();
     private final Map<Object, Owner> openings = new HashMap<>();
 
-    SessionSlots(int sessionsMax) {
-        this.sessionsMax = sessionsMax;
+    SessionSlots(SessionEviction eviction) {
+        this.sessionsMax = eviction.sessionsMax();
+        this.eviction = eviction;
     }
 
     /**
@@ -38,10 +40,15 @@ final class SessionSlots implements AppliedObserver {
      *
      * @param opening identifies the request
      */
-    synchronized Reply.@Nullable Refusal reserve(Object opening, Owner owner, SessionTable sessions) {
+    synchronized Reply.@Nullable Refusal reserve(Object opening, Owner owner, Caller caller, MachineState state) {
         release(opening);
-        int count = sessions.clientCount() + openings.size();
-        if (!usage.allowsNearlyAll(owner, 1, (long) sessionsMax - count)) {
+        eviction.check();
+        int count = state.sessions().clientCount() + openings.size();
+        // Until administration is restricted, every client is an administrator.
+        if (!usage.allowsNearlyAll(owner, 1, (long) sessionsMax - count)
+                && (count >= sessionsMax + SessionEviction.ADMINISTRATOR_SLOTS
+                        || !state.accessOf(caller).isAdministrator(state.tree())
+                        || state.accessOf(Caller.ANONYMOUS).isAdministrator(state.tree()))) {
             String rest = count < sessionsMax ? ", and the rest are reserved for clients with fewer sessions" : "";
             return Reply.Refusal.overloaded(
                     Overload.SESSIONS,
@@ -64,6 +71,7 @@ final class SessionSlots implements AppliedObserver {
         Owner lasting = new Owner(owner.address(), owner.user(), Owner.ANY_CONNECTION);
         forget(owners.put(session, lasting));
         usage.add(lasting, 1);
+        eviction.check();
     }
 
     private void forget(@Nullable Owner owner) {

@@ -90,7 +90,7 @@ public final class SessionStream {
 
     /** The first frame: opens a session. */
     public void open(OpenSessionParams params) {
-        Reply.Refusal refusal = sessions.admit(params, this, client.owner());
+        Reply.Refusal refusal = sessions.admit(params, this, client.owner(), client.caller());
         if (refusal != null) {
             state.locked(() -> end(refusal));
             return;

@@ -151,7 +151,7 @@ final class UnaryCalls {
 
     CompletableFuture<Answer> openSession(OpenSessionParams params, Client client, long timeoutMs) {
         Object place = new Object();
-        Reply.Refusal refusal = sessions.admit(params, place, client.owner());
+        Reply.Refusal refusal = sessions.admit(params, place, client.owner(), client.caller());
         if (refusal != null) {
             return answered(refusal);
         }

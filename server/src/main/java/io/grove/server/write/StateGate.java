@@ -1,6 +1,7 @@
 package io.grove.server.write;
 
 import io.grove.command.Batch;
+import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.command.StateFull;
 import io.grove.machine.Applied;
@@ -85,7 +86,16 @@ public final class StateGate {
         }
         boolean isNear =
                 limit.mayRefuse(state, bytesMax) && batch.envelopes().stream().anyMatch(StateGate::mayBeRefused);
-        return isNear ? new Entry(tried(after(state, earlier), batch)) : entry;
+        return isNear || hasEviction(batch) ? new Entry(tried(after(state, earlier), batch)) : entry;
+    }
+
+    private static boolean hasEviction(Batch batch) {
+        for (int i = 0; i < batch.envelopes().size(); i++) {
+            if (batch.envelopes().get(i).command() instanceof Command.CloseSession close && close.isEviction()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private synchronized List<Entry> inFlight() {
@@ -118,7 +128,11 @@ public final class StateGate {
         List<CommandEnvelope> admitted = new ArrayList<>(batch.envelopes().size());
         MachineState state = before;
         for (CommandEnvelope requested : batch.envelopes()) {
-            CommandEnvelope envelope = requested;
+            // The session may have taken a lock since a member chose it for eviction.
+            boolean isSpared = requested.command() instanceof Command.CloseSession close
+                    && close.isEviction()
+                    && !state.sessions().isEvictable(state.sessions().find(close.sessionId()));
+            CommandEnvelope envelope = isSpared ? requested.with(new Command.Barrier()) : requested;
             Applied trial = CoordinationMachine.apply(state, batch.timeMs(), envelope);
             MachineState next = trial.next();
             if (mayBeRefused(envelope) && !limit.allows(state.footprint(), trial)) {

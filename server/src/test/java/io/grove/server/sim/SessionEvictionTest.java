@@ -1,0 +1,183 @@
+package io.grove.server.sim;
+
+import static io.grove.server.sim.SimEnsemble.SESSIONS_MAX;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grove.access.Tenant.Limits;
+import io.grove.command.Command;
+import io.grove.server.pipeline.RequestPipeline;
+import io.grove.server.pipeline.SessionStream;
+import io.grove.server.request.Answer;
+import io.grove.server.request.OpenSessionParams;
+import io.grove.server.request.Reply;
+import io.grove.server.request.Request;
+import io.grove.server.session.AnswerEncoder;
+import io.grove.server.session.OutboundFrame;
+import io.grove.session.SessionTable;
+import io.grove.tree.Caller;
+import io.grove.tree.CreateMode;
+import io.grove.tree.Identity;
+import io.grove.tree.SessionId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** Sessions without a tenant cannot fill an ensemble that has tenants. Each test ends within one session timeout. */
+class SessionEvictionTest {
+    private static final OpenSessionParams PARAMS = new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "", Map.of());
+    private static final Identity ANN = new Identity(Identity.X509, "CN=ann");
+    private static final Identity BEN = new Identity(Identity.X509, "CN=ben");
+
+    private final SimEnsemble ensemble = new SimEnsemble(1, new SimBounds(100, 100_000, 2_000));
+    private final SimTenants tenants = new SimTenants(ensemble);
+    private int addresses;
+
+    private void addTenant() {
+        tenants.apply(SimTenants.edits("b", BEN, Limits.NONE));
+    }
+
+    private RequestPipeline member(int index) {
+        return ensemble.cores.get(index % 3).pipeline();
+    }
+
+    private SessionTable sessions() {
+        return ensemble.oracle.state().sessions();
+    }
+
+    private Caller atNewAddress(Identity user) {
+        addresses++;
+        return new Caller(List.of(new Identity(Identity.IP, "10.0." + addresses / 256 + "." + addresses % 256), user));
+    }
+
+    private SessionStream open(int member, Identity user) {
+        SessionStream stream =
+                member(member).connectUnnumbered(atNewAddress(user), task -> {}, () -> {}, AnswerEncoder.NONE);
+        stream.open(PARAMS);
+        return stream;
+    }
+
+    /** Opens sessions through all members. */
+    private List<SessionStream> open(Identity user, int count) {
+        List<SessionStream> streams = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            streams.add(open(i, user));
+            ensemble.time.advance(3);
+        }
+        ensemble.time.advance(200);
+        return streams;
+    }
+
+    private Reply openUnary(Caller caller) {
+        CompletableFuture<Answer> call = member(0).openSession(PARAMS, caller, 500);
+        ensemble.time.advance(100);
+        return call.getNow(null).reply();
+    }
+
+    private static Request lock(String path) {
+        return new Request.Write(new Command.Create(path, null, CreateMode.EPHEMERAL, SessionId.NONE), null);
+    }
+
+    @Test
+    void aLeakEndsOnlySessionsOfItsOwnUser() {
+        addTenant();
+        List<SessionStream> others = new ArrayList<>();
+        for (int round = 0; round < 6; round++) {
+            others.addAll(open(BEN, 5));
+            open(ANN, SESSIONS_MAX / 4);
+        }
+
+        assertThat(others).noneMatch(stream -> stream.outbox().isEnded());
+        assertThat(sessions().clientCount()).isBetween(SESSIONS_MAX * 2 / 5, SESSIONS_MAX * 11 / 20);
+    }
+
+    @Test
+    void aTenantGetsTheSlotsOfALeakThatRestartedMembersDoNotKnow() {
+        addTenant();
+        open(ANN, SESSIONS_MAX / 2);
+        for (SimNode node : ensemble.nodes()) {
+            node.crash();
+            ensemble.heal();
+            ensemble.time.advance(500);
+        }
+
+        for (int round = 0; round < 10; round++) {
+            List<SessionStream> streams = open(BEN, SESSIONS_MAX / 20);
+            for (int i = 0; i < streams.size(); i++) {
+                assertThat(streams.get(i).submit(1, 1, lock("/b/" + round + "-" + i)))
+                        .isNull();
+            }
+        }
+
+        ensemble.time.advance(200);
+        assertThat(sessions().countOf("b")).isEqualTo(SESSIONS_MAX / 2);
+    }
+
+    @Test
+    void aSessionThatTakesALockWhileItIsEvictedSurvives() {
+        List<SessionStream> streams = open(ANN, SESSIONS_MAX * 3 / 5);
+        addTenant();
+
+        // The member chooses its victims before any of these writes is applied.
+        open(0, ANN);
+        for (int i = 0; i < streams.size(); i++) {
+            assertThat(streams.get(i).submit(1, 1, lock("/lock" + i))).isNull();
+        }
+        ensemble.time.advance(1_000);
+
+        assertThat(sessions().ephemeralOwners()).hasSizeGreaterThan(SESSIONS_MAX / 2);
+        assertThat(streams).filteredOn(stream -> stream.outbox().isEnded()).noneMatch(SessionEvictionTest::gotLock);
+    }
+
+    private static boolean gotLock(SessionStream stream) {
+        for (OutboundFrame frame = stream.outbox().poll();
+                frame != null;
+                frame = stream.outbox().poll()) {
+            if (frame instanceof OutboundFrame.Answered answered
+                    && !answered.answer().isRefused()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Test
+    void withoutTenantsNoSessionEndsAndAdministratorsHaveASmallReserve() {
+        List<SessionStream> streams = open(ANN, SESSIONS_MAX);
+        assertThat(streams).noneMatch(stream -> stream.outbox().isEnded());
+        assertThat(openUnary(atNewAddress(BEN))).isInstanceOf(Reply.Refusal.class);
+
+        for (int i = 0; i < 20; i++) {
+            openUnary(Caller.ENSEMBLE);
+        }
+
+        assertThat(sessions().clientCount()).isEqualTo(SESSIONS_MAX + 16);
+    }
+
+    @Test
+    void administratorsKeepTheirSessionsInAnEnsembleFullOfLockHolders() {
+        List<SessionStream> streams = open(ANN, SESSIONS_MAX);
+        for (int i = 0; i < streams.size(); i++) {
+            assertThat(streams.get(i).submit(1, 1, lock("/lock" + i))).isNull();
+        }
+        addTenant();
+
+        for (int i = 0; i < 4; i++) {
+            openUnary(Caller.ENSEMBLE);
+        }
+
+        assertThat(sessions().clientCount()).isEqualTo(SESSIONS_MAX + 4);
+    }
+
+    @Test
+    void anEnsembleThatWasFullBeforeItsFirstTenantAdmitsARetry() {
+        open(ANN, SESSIONS_MAX);
+        addTenant();
+
+        assertThat(openUnary(atNewAddress(BEN))).isInstanceOf(Reply.Refusal.class);
+        ensemble.time.advance(500);
+
+        assertThat(openUnary(atNewAddress(BEN))).isInstanceOf(Reply.SessionOpened.class);
+    }
+}
