@@ -75,7 +75,7 @@ final class CreateHandler implements Handler<Command.Create> {
         return create.mode().hasTtl() ? !Ttl.isValid(create.ttlMs()) : create.ttlMs() != 0;
     }
 
-    private static @Nullable ZnodePath validOrNull(String path) {
+    static @Nullable ZnodePath validOrNull(String path) {
         try {
             return new ZnodePath(path);
         } catch (IllegalArgumentException invalid) {

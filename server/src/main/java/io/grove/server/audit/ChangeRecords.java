@@ -11,6 +11,7 @@ import io.grove.command.Result;
 import io.grove.command.StateFull;
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
+import io.grove.machine.StandIn;
 import io.grove.server.audit.AuditRecord.Client;
 import io.grove.server.request.Operation;
 import io.grove.session.Session;
@@ -249,6 +250,12 @@ public record ChangeRecords(String member) {
         if (write != null && full != null) {
             String operation = Operation.ofCommand(write.kind()).label();
             return refused(applied, client, operation, write.target(), ErrorCode.QUOTA_EXCEEDED, full.text());
+        }
+        StandIn standIn = StandIn.at(command.target());
+        if (standIn != null) {
+            String operation = Operation.ofCommand(standIn.kind()).label();
+            Result.Failure original = standIn.failure();
+            return refused(applied, client, operation, original.path(), original.code(), standIn.why());
         }
         String path = failure.path().isEmpty() ? command.target() : failure.path();
         // The explanation of a refused list names its entries, and with them hashes of passwords.

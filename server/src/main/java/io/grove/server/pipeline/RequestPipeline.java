@@ -135,8 +135,9 @@ public final class RequestPipeline {
                 throttle, new TenantSessions(state, writes.internal(), throttle, config.get(Settings.SESSIONS_MAX)));
         watchStreams = new WatchStreams(
                 new WatchLimits(state, throttle, config.get(Settings.WATCHES_BYTES_MAX)), reads.gate(), config);
-        unaryCalls = new UnaryCalls(state, rules, admission, writes, reads, sessions, heartbeats, ports.scheduler());
-        tenantCalls = new TenantCalls(state, tenants, admission, unaryCalls);
+        unaryCalls = new UnaryCalls(
+                state, rules, admission, writes, reads, sessions, heartbeats, throttle, ports.scheduler());
+        tenantCalls = new TenantCalls(state, tenants, unaryCalls);
     }
 
     /** Sets the source of the largest request for which the logs of all other members have room. */

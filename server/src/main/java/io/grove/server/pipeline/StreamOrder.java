@@ -89,6 +89,13 @@ final class StreamOrder {
         CompletableFuture<?> unused = reply.thenRun(() -> state.locked(() -> lane.ready(waiting, state.current())));
     }
 
+    /** Holds back later writes until a check has seen a linearizable root. After a timeout, the check is skipped. */
+    void check(Consumer<MachineState> body) {
+        SessionLane.ReadStep check = lane.waitingCheck(body);
+        Consumer<Reply.Refusal> skip = late -> lane.skip(check, state.current());
+        gate.pass(UnaryCalls.LINEARIZABLE, timeoutMs, root -> lane.ready(check, root), skip);
+    }
+
     /** Runs a request in its turn, or {@code onOvertaken} instead, see {@link SessionLane#read}. */
     void run(Admitted request, ReadOptions options, Consumer<MachineState> body, @Nullable Runnable onOvertaken) {
         long bytes = request.bytes();

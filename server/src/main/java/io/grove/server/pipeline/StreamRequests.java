@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  * submits it again later, and reads nothing more from the client meanwhile.
  */
 final class StreamRequests {
-    private static final ReadOptions SYNC = new ReadOptions(Consistency.LINEARIZABLE, 0);
     private static final ReadOptions ANY_STATE = new ReadOptions(Consistency.STALE, 0);
     private static final long RETRY_AFTER_MS = 100;
 
@@ -99,7 +98,7 @@ final class StreamRequests {
         }
         Reply.Refusal actual = noPlace == null ? refusal : noPlace;
         return isWrite
-                ? state.computeLocked(() -> writes.write(xid, writeNumber, checked, bill, actual))
+                ? state.computeLocked(() -> writes.write(xid, writeNumber, checked, bill, actual, order))
                 : submitOther(xid, checked, bill, actual);
     }
 
@@ -147,7 +146,7 @@ final class StreamRequests {
         if (request instanceof Request.Read read) {
             reads.read(admitted, read);
         } else if (request instanceof Request.Sync) {
-            order.answer(admitted, SYNC, root -> Answer.at(root.zxid(), new Reply.Synced()));
+            order.answer(admitted, UnaryCalls.LINEARIZABLE, root -> Answer.at(root.zxid(), new Reply.Synced()));
         } else if (request instanceof Request.AddWatch add) {
             ReadOptions options =
                     new ReadOptions(Consistency.STALE, add.fromZxid().orElse(0));

@@ -111,7 +111,7 @@ final class StreamTenant {
             return null;
         }
         Tenant tenant = request instanceof Request.Write write
-                ? tenants.sessions().tenantChangedBy(connection.caller(), write.command())
+                ? tenants.sessions().tenantChangedBy(write.command())
                 : homeTenantIn(bill);
         if (tenant == null) {
             return null;
@@ -152,8 +152,9 @@ final class StreamTenant {
 
     /** Counts an admitted request; null if it need not wait. Guarded by the state lock. */
     @Nullable Wait pass(Bill bill) {
-        Ticket ticket = tenants.throttle()
-                .pass(bill, connection.owner(), !connection.kind().repeatsRequests());
+        boolean isPatient =
+                !connection.kind().repeatsRequests() || bill.tenant().isEmpty();
+        Ticket ticket = tenants.throttle().pass(bill, connection.owner(), isPatient);
         if (ticket == null) {
             return null;
         }

@@ -3,6 +3,8 @@ package io.grove.server.pipeline;
 import io.grove.command.Command;
 import io.grove.command.Result;
 import io.grove.machine.Applied;
+import io.grove.machine.Denials;
+import io.grove.machine.StandIn;
 import io.grove.server.request.Answer;
 import io.grove.server.request.CheckedRequest;
 import io.grove.server.request.RefusalReason;
@@ -86,7 +88,12 @@ final class StreamWrites {
 
     /** Takes a write; returns null, or why it was not taken, see {@link SessionStream#submit}. */
     Reply.@Nullable Refusal write(
-            long xid, long givenNumber, CheckedRequest checked, Bill bill, Reply.@Nullable Refusal refusal) {
+            long xid,
+            long givenNumber,
+            CheckedRequest checked,
+            Bill bill,
+            Reply.@Nullable Refusal refusal,
+            StreamOrder order) {
         if (connection.isReleased()) {
             return null;
         }
@@ -119,6 +126,16 @@ final class StreamWrites {
                 ? REFUSED.command()
                 : RequestRules.owned(write.command(), connection.sessionId());
         Caller caller = state.current().access().withoutUnnamedGroups(connection.caller());
+        // A write that was applied before it was resent gets its recorded result.
+        if (bill.kind() == Bill.Kind.DENIED && refusal == null && writeNumber > lastWriteNumber) {
+            order.check(root -> {
+                Applied trial = outcome.refusal == null ? Denials.failedTrial(root, caller, sent) : null;
+                if (trial != null) {
+                    outcome.denial = Reply.of(trial);
+                    lane.replace(writeNumber, StandIn.after(trial));
+                }
+            });
+        }
         lane.write(state.current(), writeNumber, caller, sent, applied -> {
             share.release(bytes);
             if (!clientNumbers) {
@@ -134,6 +151,7 @@ final class StreamWrites {
         private final long xid;
         private final Request.@Nullable TurnWatch turn;
         private Reply.@Nullable Refusal refusal;
+        private @Nullable Reply denial;
 
         Outcome(long xid, Request.@Nullable TurnWatch turn, Reply.@Nullable Refusal refusal) {
             this.xid = xid;
@@ -145,9 +163,8 @@ final class StreamWrites {
         void answer(Applied applied, Bill bill) {
             long zxid = applied.next().zxid();
             if (!(applied.result() instanceof Result.Done)) {
-                connection.answer(
-                        xid,
-                        watches.await(turn, applied.next(), new Answer(zxid, applied.writeZxid(), Reply.of(applied))));
+                Answer answer = new Answer(zxid, applied.writeZxid(), denial == null ? Reply.of(applied) : denial);
+                connection.answer(xid, watches.await(turn, applied.next(), answer));
             } else {
                 boolean isRepeated = applied.envelope().writeNumber() <= lastWriteNumber;
                 Reply.Refusal now =
@@ -163,7 +180,7 @@ final class StreamWrites {
      */
     private static Reply.Refusal refusedBefore(Bill bill) {
         String text = "the write was rejected when it was first sent";
-        return bill.charges().isEmpty()
+        return bill.tenant().isEmpty()
                 ? Reply.Refusal.badArguments(text)
                 : new Reply.Refusal(
                         RefusalReason.QUOTA_EXCEEDED,

@@ -11,24 +11,22 @@ import io.grove.server.request.Reply;
 import io.grove.server.request.Request;
 import io.grove.server.request.RequestWeight;
 import io.grove.server.session.SecretHash;
-import io.grove.server.shares.Owner;
 import io.grove.server.state.LocalState;
 import io.grove.server.tenant.Bill;
 import io.grove.server.tenant.Billing;
 import io.grove.server.tenant.Tenants;
-import io.grove.server.tenant.Ticket;
 import io.grove.session.Session;
 import io.grove.tree.Caller;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Applies the limits of tenants to the requests outside of session streams, before {@link UnaryCalls} serves them. */
-record TenantCalls(LocalState state, Tenants tenants, AdmissionController admission, UnaryCalls calls) {
+record TenantCalls(LocalState state, Tenants tenants, UnaryCalls calls) {
     CompletableFuture<Answer> submit(Request request, UnaryCalls.Client sender, long timeoutMs) {
         Bill bill = Billing.of(state.current(), sender.caller(), "", request);
-        if (bill.charges().isEmpty()) {
+        if (bill.charges().isEmpty() || bill.kind() == Bill.Kind.DENIED) {
             return calls.submit(request, sender, timeoutMs);
         }
         UnaryCalls.Client client =
@@ -44,10 +42,8 @@ record TenantCalls(LocalState state, Tenants tenants, AdmissionController admiss
         // A scan that is refused between two pages would have to begin again.
         boolean isScan = request instanceof Request.Read read && read.query() instanceof Query.Scan;
         refusal = isScan ? null : tenants.throttle().refusalAtOnce(bill);
-        return refusal != null
-                ? answered(refusal)
-                : turn(bill, client.owner(), RequestWeight.of(request))
-                        .thenCompose(late -> late == null ? calls.submit(request, client, timeoutMs) : answered(late));
+        Supplier<CompletableFuture<Answer>> call = () -> calls.submit(request, client, timeoutMs);
+        return refusal != null ? answered(refusal) : calls.inTurn(bill, client, RequestWeight.of(request), call);
     }
 
     /** Gives the session that a request names to its tenant. A session that is too new here joins with a later one. */
@@ -57,34 +53,12 @@ record TenantCalls(LocalState state, Tenants tenants, AdmissionController admiss
         if (named == null || session == null || !SecretHash.matches(session.secretHash(), named.secret())) {
             return null;
         }
-        Tenant tenant = tenants.sessions().tenantChangedBy(caller, ((Request.Write) request).command());
+        Tenant tenant = tenants.sessions().tenantChangedBy(((Request.Write) request).command());
         Reply.Refusal refusal = tenant == null ? null : tenants.sessions().join(session.id(), caller, tenant, bill);
         if (tenant != null && refusal != null) {
             tenants.throttle().countRefusal(tenant);
         }
         return refusal;
-    }
-
-    /** Completes with null when the request may pass, or with the refusal. The request takes room meanwhile. */
-    private CompletableFuture<Reply.@Nullable Refusal> turn(Bill bill, Owner owner, long bytes) {
-        Reply.Refusal noRoom = admission.admit(owner, bytes);
-        if (noRoom != null) {
-            return CompletableFuture.completedFuture(noRoom);
-        }
-        CompletableFuture<Reply.@Nullable Refusal> turn = new CompletableFuture<>();
-        Consumer<Reply.@Nullable Refusal> end = refusal -> {
-            admission.release(owner, bytes);
-            turn.complete(refusal);
-        };
-        state.locked(() -> {
-            Ticket ticket = tenants.throttle().pass(bill, owner, false);
-            if (ticket == null) {
-                end.accept(null);
-            } else {
-                ticket.then(end);
-            }
-        });
-        return turn;
     }
 
     /**

@@ -4,8 +4,10 @@ import io.grove.command.Command;
 import io.grove.command.FeatureLevel;
 import io.grove.command.Result;
 import io.grove.machine.Applied;
+import io.grove.machine.Denials;
 import io.grove.machine.Dispatch;
 import io.grove.machine.MachineState;
+import io.grove.machine.StandIn;
 import io.grove.server.read.AimedRead;
 import io.grove.server.read.ContactMonitor;
 import io.grove.server.read.CostlyReads;
@@ -23,6 +25,10 @@ import io.grove.server.request.RequestWeight;
 import io.grove.server.session.SecretHash;
 import io.grove.server.shares.Owner;
 import io.grove.server.state.LocalState;
+import io.grove.server.tenant.Bill;
+import io.grove.server.tenant.Billing;
+import io.grove.server.tenant.Throttle;
+import io.grove.server.tenant.Ticket;
 import io.grove.server.time.ScheduledTask;
 import io.grove.server.time.Scheduler;
 import io.grove.server.write.InternalSession;
@@ -31,6 +37,7 @@ import io.grove.session.Session;
 import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * NO_LEADER when its write was not proposed, OUTCOME_UNKNOWN when it was. Thread-safe.
  */
 final class UnaryCalls {
-    private static final ReadOptions LINEARIZABLE = new ReadOptions(Consistency.LINEARIZABLE, 0);
+    static final ReadOptions LINEARIZABLE = new ReadOptions(Consistency.LINEARIZABLE, 0);
     /** Weight of a request that carries no data. */
     private static final long SMALL_REQUEST_BYTES = 256;
     /** A heartbeat renews its session after it has waited for this member to catch up, so it must not wait long. */
@@ -53,6 +60,7 @@ final class UnaryCalls {
     private final ReadPath reads;
     private final ClientSessions sessions;
     private final Heartbeats heartbeats;
+    private final Throttle throttle;
     private final Scheduler scheduler;
 
     /** The sender of a request: its identities, and the owner of the room that the request takes. */
@@ -74,6 +82,7 @@ final class UnaryCalls {
             ReadPath reads,
             ClientSessions sessions,
             Heartbeats heartbeats,
+            Throttle throttle,
             Scheduler scheduler) {
         this.state = state;
         this.rules = rules;
@@ -82,6 +91,7 @@ final class UnaryCalls {
         this.reads = reads;
         this.sessions = sessions;
         this.heartbeats = heartbeats;
+        this.throttle = throttle;
         this.scheduler = scheduler;
     }
 
@@ -227,20 +237,13 @@ final class UnaryCalls {
             return answered(refusal);
         }
         int level = Dispatch.feature(change).level();
-        return atRoot(
-                        LINEARIZABLE,
-                        ordinary(client, change.encodedBytesMax()),
-                        timeoutMs,
-                        root -> Answer.at(
-                                root.zxid(),
-                                root.featureLevel() >= level
-                                        ? new Reply.Synced()
-                                        : Reply.Refusal.of(
-                                                RefusalReason.UPGRADE_NOT_FINISHED,
-                                                FeatureLevel.notReached(what, level))))
-                .thenCompose(checked -> checked.isRefused()
-                        ? CompletableFuture.completedFuture(checked)
-                        : propose(writes.internal(), client, change, timeoutMs, Reply::of));
+        return afterCheck(
+                ordinary(client, change.encodedBytesMax()),
+                timeoutMs,
+                root -> root.featureLevel() >= level
+                        ? null
+                        : Reply.Refusal.of(RefusalReason.UPGRADE_NOT_FINISHED, FeatureLevel.notReached(what, level)),
+                () -> propose(writes.internal(), client, change, timeoutMs, Reply::of));
     }
 
     private static Reply closed(Applied applied) {
@@ -258,11 +261,8 @@ final class UnaryCalls {
             Reply.Refusal refusal = check(session, credential);
             return refusal == null ? then.get() : answered(refusal);
         }
-        return atRoot(LINEARIZABLE, room, timeoutMs, root -> {
-                    Reply.Refusal refusal = check(root.sessions().find(credential.sessionId()), credential);
-                    return Answer.at(root.zxid(), refusal == null ? new Reply.Synced() : refusal);
-                })
-                .thenCompose(checked -> checked.isRefused() ? CompletableFuture.completedFuture(checked) : then.get());
+        return afterCheck(
+                room, timeoutMs, root -> check(root.sessions().find(credential.sessionId()), credential), then);
     }
 
     private static Reply.@Nullable Refusal check(@Nullable Session session, Credential credential) {
@@ -275,7 +275,29 @@ final class UnaryCalls {
                         RefusalReason.WRONG_SECRET, "the secret does not belong to session " + credential.sessionId());
     }
 
-    /** Proposes a command of a client in one of the member's sessions. */
+    /** Continues when the rate limits of a bill allow it. The request takes room meanwhile. */
+    CompletableFuture<Answer> inTurn(Bill bill, Client client, long bytes, Supplier<CompletableFuture<Answer>> then) {
+        Reply.Refusal noRoom = admission.admit(client.owner(), bytes);
+        if (noRoom != null) {
+            return answered(noRoom);
+        }
+        CompletableFuture<Reply.@Nullable Refusal> turn = new CompletableFuture<>();
+        Consumer<Reply.@Nullable Refusal> end = refusal -> {
+            admission.release(client.owner(), bytes);
+            turn.complete(refusal);
+        };
+        state.locked(() -> {
+            Ticket ticket = throttle.pass(bill, client.owner(), false);
+            if (ticket == null) {
+                end.accept(null);
+            } else {
+                ticket.then(end);
+            }
+        });
+        return turn.thenCompose(late -> late == null ? then.get() : answered(late));
+    }
+
+    /** Proposes a command of a client in one of the member's sessions, or a stand-in if a trial shows it is denied. */
     private CompletableFuture<Answer> propose(
             InternalSession session, Client client, Command command, long timeoutMs, Function<Applied, Reply> replyTo) {
         Caller caller = state.current().access().withoutUnnamedGroups(client.caller());
@@ -283,10 +305,42 @@ final class UnaryCalls {
             // A newer policy may name the omitted groups, and the log would reject the write for good.
             return answered(ContactMonitor.BEHIND);
         }
+        if (!Denials.isLikely(state.current(), client.caller(), command)) {
+            return send(session, client, command, timeoutMs, replyTo);
+        }
+        Supplier<CompletableFuture<Answer>> tried = () -> {
+            Applied trial = Denials.failedTrial(state.current(), client.caller(), command);
+            return trial == null
+                    ? send(session, client, command, timeoutMs, replyTo)
+                    : send(session, client, StandIn.after(trial), timeoutMs, applied -> Reply.of(trial));
+        };
+        long bytes = command.encodedBytesMax();
+        Bill bill = Billing.of(state.current(), client.caller(), "", new Request.Write(command, null));
+        CompletableFuture<Answer> future =
+                inTurn(bill, client, bytes, () -> afterCheck(ordinary(client, bytes), timeoutMs, root -> null, tried));
+        giveUpAfter(timeoutMs, future, UnaryCalls::outcomeUnknown);
+        return future;
+    }
+
+    /** Continues unless a check of a linearizable root returns a refusal. */
+    private CompletableFuture<Answer> afterCheck(
+            Room room,
+            long timeoutMs,
+            Function<MachineState, Reply.@Nullable Refusal> check,
+            Supplier<CompletableFuture<Answer>> then) {
+        return atRoot(LINEARIZABLE, room, timeoutMs, root -> {
+                    Reply.Refusal refusal = check.apply(root);
+                    return Answer.at(root.zxid(), refusal == null ? new Reply.Synced() : refusal);
+                })
+                .thenCompose(checked -> checked.isRefused() ? CompletableFuture.completedFuture(checked) : then.get());
+    }
+
+    private CompletableFuture<Answer> send(
+            InternalSession session, Client client, Command command, long timeoutMs, Function<Applied, Reply> replyTo) {
         CompletableFuture<Answer> future = new CompletableFuture<>();
         InternalSession.Write write = new InternalSession.Write(
                 client.owner(),
-                caller,
+                state.current().access().withoutUnnamedGroups(client.caller()),
                 command,
                 applied ->
                         future.complete(new Answer(applied.next().zxid(), applied.writeZxid(), replyTo.apply(applied))),

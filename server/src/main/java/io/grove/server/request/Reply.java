@@ -9,6 +9,7 @@ import io.grove.command.Explanation;
 import io.grove.command.Result;
 import io.grove.command.StateFull;
 import io.grove.machine.Applied;
+import io.grove.machine.StandIn;
 import io.grove.session.Session;
 import io.grove.tree.Acl;
 import io.grove.tree.Identity;
@@ -331,7 +332,9 @@ public sealed interface Reply {
             return of(failure, Explanation.NONE, 0, "");
         }
 
-        private static Refusal of(Result.Failure failure, Explanation explanation, int operations, String target) {
+        private static Refusal of(Result.Failure logged, Explanation explanation, int operations, String target) {
+            StandIn standIn = StandIn.at(logged.path());
+            Result.Failure failure = standIn == null ? logged : standIn.failure();
             Explanation full = StateFull.explanationOf(failure);
             if (full != null) {
                 return of(Result.Failure.of(ErrorCode.QUOTA_EXCEEDED, target), full, 0, target);

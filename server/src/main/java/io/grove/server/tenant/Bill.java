@@ -1,6 +1,7 @@
 package io.grove.server.tenant;
 
 import io.grove.access.Tenant;
+import io.grove.tree.ZnodePath;
 import java.util.List;
 
 /**
@@ -12,6 +13,10 @@ import java.util.List;
 public record Bill(List<Charge> charges, Kind kind) {
     /** The bill of a request that concerns no tenant. */
     public static final Bill NONE = new Bill(List.of(), Kind.READ);
+
+    /** The account for denied writes of clients without a tenant. No real tenant is equal: it has a zxid. */
+    static final Tenant NO_TENANT =
+            new Tenant("none", new ZnodePath("/none"), new Tenant.Limits(0, 0, 0, 0, 100, 500), false);
 
     /** The cost for one tenant, in requests. */
     public record Charge(Tenant tenant, double requests) {
@@ -26,6 +31,8 @@ public record Bill(List<Charge> charges, Kind kind) {
         READ,
         /** It counts at this member and in the ensemble. */
         WRITE,
+        /** A write that seems to lack a permission. It waits only for its first charge, and needs a trial. */
+        DENIED,
         /** It counts as a write, but never waits and is never refused: a deletion, or a watch that resumes. */
         FREE
     }
@@ -37,6 +44,7 @@ public record Bill(List<Charge> charges, Kind kind) {
 
     /** The name of the first tenant; empty if there is none. */
     public String tenant() {
-        return charges.isEmpty() ? "" : charges.get(0).tenant().name();
+        Tenant first = charges.isEmpty() ? NO_TENANT : charges.get(0).tenant();
+        return first.equals(NO_TENANT) ? "" : first.name();
     }
 }

@@ -3,7 +3,10 @@ package io.grove.server.tenant;
 import io.grove.access.Access;
 import io.grove.access.Tenant;
 import io.grove.command.Command;
-import io.grove.machine.Dispatch;
+import io.grove.command.CommandEnvelope;
+import io.grove.command.Result;
+import io.grove.machine.Applied;
+import io.grove.machine.Denials;
 import io.grove.machine.MachineState;
 import io.grove.server.read.QueryCost;
 import io.grove.server.read.ReadGrants;
@@ -25,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the bill of one request. Each of its parts is charged to the tenant whose subtree it touches with a grant.
- * A part without a grant, wherever it is, and a request without a path, is charged to the tenant of the session, if
- * there is one.
+ * A read without a grant, wherever it is, and a request without a path, is charged to the tenant of the session, if
+ * there is one. A write without permission is charged to its sender as a whole.
  */
 public final class Billing {
     /** This many bytes that are read count as one more request. */
@@ -40,6 +43,9 @@ public final class Billing {
 
     /** About the most data that one page returns. */
     private static final int PAGE_BYTES = 1 << 20;
+
+    /** A denied write without a tenant counts as one more request for this many bytes, which are not logged. */
+    private static final int DENIED_BYTES_PER_REQUEST = 64 << 10;
 
     private final MachineState state;
     private final Caller caller;
@@ -63,6 +69,9 @@ public final class Billing {
      * @param ownTenant the tenant of the caller's session, empty if there is none
      */
     public static Bill of(MachineState state, Caller caller, String ownTenant, Request request) {
+        if (request instanceof Request.Write write && Denials.isLikely(state, caller, write.command())) {
+            return new Billing(state, caller, ownTenant).ofDenied(write.command());
+        }
         if (state.access().tenants().isEmpty()) {
             return Bill.NONE;
         }
@@ -82,28 +91,41 @@ public final class Billing {
         return billing.bill(Bill.Kind.READ);
     }
 
+    /** The bill of a write that another member has accepted. */
+    static Bill ofApplied(Applied applied) {
+        Caller caller = applied.envelope().caller();
+        Command command = applied.envelope().command();
+        return applied.result() instanceof Result.Failure && Denials.isLikely(applied.next(), caller, command)
+                ? Bill.NONE
+                : new Billing(applied.next(), caller, "").ofWrite(command);
+    }
+
+    /** The home tenant pays, but never delays the sender: any tenant's owner can bind the sender to a role. */
+    private Bill ofDenied(Command command) {
+        long bytes = command.encodedBytesMax();
+        if (own == null
+                && (state.access().hasClosedPaths() || !state.access().tenants().isEmpty())) {
+            Caller logged = state.access().withoutUnnamedGroups(caller);
+            long loggedBytes =
+                    CommandEnvelope.ofEnsemble(logged, new Command.Barrier()).encodedBytesMax();
+            add(Bill.NO_TENANT, requests(loggedBytes, 0) + (double) bytes / DENIED_BYTES_PER_REQUEST);
+        }
+        add(own == null ? access().homeTenant() : own, requests(WRITTEN_BYTE_WEIGHT * bytes, 0));
+        return bill(Bill.Kind.DENIED);
+    }
+
     private Bill ofWrite(Command command) {
         List<? extends Command> parts = command instanceof Command.Multi multi ? multi.operations() : List.of(command);
         parts.forEach(this::addWrite);
-        if (parts.isEmpty()) {
-            add(own, 1);
-        }
-        return bill(
-                first != null && FreeDeletions.succeed(state.tree(), access(), parts)
-                        ? Bill.Kind.FREE
-                        : Bill.Kind.WRITE);
+        return bill(first != null && FreeDeletions.succeed(state.tree(), parts) ? Bill.Kind.FREE : Bill.Kind.WRITE);
     }
 
     private void addWrite(Command part) {
         Tenant tenant = state.access().tenantAt(part.target());
-        if (tenant == null && own == null) {
+        if (tenant == null) {
             return;
         }
         long bytes = WRITTEN_BYTE_WEIGHT * part.encodedBytesMax();
-        if (!part.target().startsWith("/") || Dispatch.denial(access(), part) != null) {
-            add(own, requests(bytes, 0));
-            return;
-        }
         int requests = switch (part.kind()) {
             case READ_DATA -> requests(bytes + measure(part, Znode::dataLength), 0);
             case READ_CHILDREN ->
@@ -174,7 +196,7 @@ public final class Billing {
             return;
         }
         Bill.Charge charge = new Bill.Charge(tenant, requests);
-        if (first == null || first.tenant().name().equals(tenant.name())) {
+        if (first == null || first.tenant().equals(tenant)) {
             first = first == null ? charge : first.plus(charge);
         } else {
             others = others == null ? new LinkedHashMap<>() : others;
@@ -190,7 +212,7 @@ public final class Billing {
 
     private Bill bill(Bill.Kind kind) {
         if (first == null) {
-            return Bill.NONE;
+            return kind == Bill.Kind.DENIED ? new Bill(List.of(), kind) : Bill.NONE;
         }
         return new Bill(
                 others == null

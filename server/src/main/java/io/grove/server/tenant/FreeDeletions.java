@@ -1,9 +1,6 @@
 package io.grove.server.tenant;
 
-import io.grove.access.Access;
 import io.grove.command.Command;
-import io.grove.machine.Dispatch;
-import io.grove.tree.Permission;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
 import io.grove.tree.ZnodeTree;
@@ -21,30 +18,26 @@ import org.jspecify.annotations.Nullable;
 final class FreeDeletions {
     private FreeDeletions() {}
 
-    /** Whether these operations only delete and check, and would succeed, judged by their own znodes in this tree. */
-    static boolean succeed(ZnodeTree tree, Access access, List<? extends Command> operations) {
+    /** Whether permitted operations only delete and check, and would succeed, judged by their znodes in this tree. */
+    static boolean succeed(ZnodeTree tree, List<? extends Command> operations) {
         if (operations.size() == 1 && operations.get(0) instanceof Command.SetData) {
             return false; // A shortcut for the most frequent write.
         }
         Set<ZnodePath> deleted = new HashSet<>();
         Map<ZnodePath, Integer> deletedChildren = new HashMap<>();
         for (Command operation : operations) {
-            if (!(operation instanceof Command.OfPath one) || Dispatch.denial(access, operation) != null) {
+            if (!(operation instanceof Command.OfPath one)) {
                 return false;
             }
             ZnodePath path = one.path();
             Znode znode = deleted.contains(path) ? null : tree.find(path);
             if (operation instanceof Command.Check || operation instanceof Command.CheckNotExists) {
-                if (!holds(operation, znode, access)) {
+                if (!holds(operation, znode)) {
                     return false;
                 }
                 continue;
             }
-            Znode parent = path.isRoot() ? null : tree.find(path.parent());
-            if (znode == null
-                    || parent == null
-                    || !access.isListed(Permission.DELETE, parent.acl())
-                    || !deletes(operation, znode, deletedChildren.getOrDefault(path, 0))) {
+            if (znode == null || path.isRoot() || !deletes(operation, znode, deletedChildren.getOrDefault(path, 0))) {
                 return false;
             }
             deleted.add(path);
@@ -53,9 +46,9 @@ final class FreeDeletions {
         return !deleted.isEmpty();
     }
 
-    private static boolean holds(Command condition, @Nullable Znode znode, Access access) {
+    private static boolean holds(Command condition, @Nullable Znode znode) {
         return condition instanceof Command.Check check
-                ? znode != null && check.expected().isMetBy(znode) && access.isListed(Permission.READ, znode.acl())
+                ? znode != null && check.expected().isMetBy(znode)
                 : znode == null;
     }
 

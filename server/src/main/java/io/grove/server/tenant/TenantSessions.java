@@ -3,7 +3,6 @@ package io.grove.server.tenant;
 import io.grove.access.Tenant;
 import io.grove.command.Command;
 import io.grove.command.CommandKind;
-import io.grove.machine.Dispatch;
 import io.grove.machine.MachineState;
 import io.grove.machine.TenantCopy;
 import io.grove.server.request.Overload;
@@ -70,22 +69,23 @@ public final class TenantSessions {
         return joining.containsKey(id);
     }
 
-    /** The first tenant in which a write changes something with a grant; null if there is none. */
-    public @Nullable Tenant tenantChangedBy(Caller caller, Command write) {
+    /** The first tenant in which a write changes something; null if there is none. */
+    public @Nullable Tenant tenantChangedBy(Command write) {
         MachineState current = state.current();
         for (Command part : write instanceof Command.Multi multi ? multi.operations() : List.of(write)) {
             Tenant tenant = current.access().tenantAt(part.target());
-            if (tenant != null && !READS.contains(part.kind()) && Dispatch.denial(current.accessOf(caller), part) == null) {
+            if (tenant != null && !READS.contains(part.kind())) {
                 return tenant;
             }
         }
         return null;
     }
 
-    /** Assigns a session to a tenant, unless it has one or the bill is free; returns null, or the refusal. */
+    /** Assigns a session to a tenant, unless it has one or the bill is free or denied; returns null, or the refusal. */
     public Reply.@Nullable Refusal join(SessionId id, Caller caller, Tenant tenant, Bill bill) {
         MachineState current = state.current();
         if (bill.kind() == Bill.Kind.FREE
+                || bill.kind() == Bill.Kind.DENIED
                 || !tenantOf(id).isEmpty()
                 || current.accessOf(caller).isAdministrator(current.tree())) {
             return null;

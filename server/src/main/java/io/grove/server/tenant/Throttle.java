@@ -7,7 +7,6 @@ import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
 import io.grove.server.request.Overload;
 import io.grove.server.request.Reply;
-import io.grove.server.request.Request;
 import io.grove.server.shares.Owner;
 import io.grove.server.state.AppliedObserver;
 import io.grove.server.state.LocalState;
@@ -44,6 +43,7 @@ public final class Throttle implements AppliedObserver {
     private final Scheduler scheduler;
     private final Ticker ticker;
     private final Predicate<SessionId> isServedHere;
+    private final Account ofNoTenant;
 
     /** An account for each tenant that has been active here. */
     private final Map<String, Account> accounts = new ConcurrentHashMap<>();
@@ -64,11 +64,12 @@ public final class Throttle implements AppliedObserver {
         this.scheduler = scheduler;
         this.ticker = ticker;
         this.isServedHere = isServedHere;
+        this.ofNoTenant = new Account(Bill.NO_TENANT, ticker);
     }
 
     /** Needs no lock: a caller with an older state gets an account that is right for the present one. */
     private Account account(Tenant tenant) {
-        Account known = accounts.get(tenant.name());
+        Account known = tenant.equals(Bill.NO_TENANT) ? ofNoTenant : accounts.get(tenant.name());
         return known != null ? known : state.computeLocked(() -> open(tenant));
     }
 
@@ -131,7 +132,7 @@ public final class Throttle implements AppliedObserver {
         Ticket ticket = new Ticket(bill, owner, ticker.nanos());
         Account first = account(ticket.charge().tenant());
         if (!isPatient
-                && bill.kind() == Bill.Kind.WRITE
+                && ticket.kind() == Bill.Kind.WRITE
                 && ticket.isLarge()
                 && first.isBookedFor(PATIENCE_MS, ticket.charge().requests())) {
             // It waits outside of the queue: an early refusal would only make its client send the data more often.
@@ -150,14 +151,15 @@ public final class Throttle implements AppliedObserver {
     private boolean advances(Ticket ticket) {
         for (; !ticket.isPaid(); ticket.chargePaid()) {
             Account account = account(ticket.charge().tenant());
-            if (!account.isFree(ticket.kind())) {
+            if (account.isFree(ticket.kind())) {
+                account.take(ticket.kind(), ticket.charge().requests());
+            } else if (ticket.mayWait()) {
                 account.add(ticket);
                 waiting.put(ticket, account);
                 backlogged.add(account);
                 scheduleStep();
                 return false;
             }
-            account.take(ticket.kind(), ticket.charge().requests());
         }
         return true;
     }
@@ -213,6 +215,9 @@ public final class Throttle implements AppliedObserver {
     private static Reply.Refusal refusal(Account account, long retryAfterMs) {
         Tenant tenant = account.tenant();
         account.countRefusal();
+        if (tenant.equals(Bill.NO_TENANT)) {
+            return Reply.Refusal.overloaded(Overload.REQUESTS, "too many writes without permission", retryAfterMs);
+        }
         return Reply.Refusal.ofTenant(
                 Overload.TENANT_REQUESTS,
                 tenant.name(),
@@ -259,10 +264,9 @@ public final class Throttle implements AppliedObserver {
         if (changed != null) {
             account(changed).takeAfterwards(state.lastReceivers() / EVENTS_PER_REQUEST, 0);
         }
-        Command command = applied.envelope().command();
-        if (command instanceof Command.OfClient
+        if (applied.envelope().command() instanceof Command.OfClient
                 && !isServedHere.test(applied.envelope().sessionId())) {
-            Bill bill = Billing.of(next, applied.envelope().caller(), "", new Request.Write(command, null));
+            Bill bill = Billing.ofApplied(applied);
             bill.charges().forEach(charge -> account(charge.tenant()).takeAfterwards(0, charge.requests()));
         }
     }

@@ -49,7 +49,11 @@ public final class Ticket {
     }
 
     Bill.Kind kind() {
-        return bill.kind();
+        return bill.kind() == Bill.Kind.DENIED ? Bill.Kind.WRITE : bill.kind();
+    }
+
+    boolean mayWait() {
+        return paid == 0 || bill.kind() != Bill.Kind.DENIED;
     }
 
     long sinceNanos() {

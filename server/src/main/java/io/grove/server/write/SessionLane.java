@@ -51,6 +51,7 @@ public final class SessionLane {
     private volatile int size;
     private volatile boolean isHeld;
     private int writes;
+    private int checks;
     private int unsentWrites;
     private final AtomicLong acknowledged = new AtomicLong();
     private long refusedNumber;
@@ -79,6 +80,7 @@ public final class SessionLane {
         private @Nullable Runnable onOvertaken;
         private Consumer<MachineState> body;
         private boolean isReady;
+        private boolean holdsWrites;
 
         private ReadStep(Consumer<MachineState> body, @Nullable Runnable onOvertaken, boolean isReady) {
             this.body = body;
@@ -177,6 +179,14 @@ public final class SessionLane {
         return step;
     }
 
+    /** Adds a waiting step that may {@link #replace} the next write: later writes are not sent until it has run. */
+    public ReadStep waitingCheck(Consumer<MachineState> body) {
+        checks++;
+        ReadStep step = waitingRead(body, null);
+        step.holdsWrites = true;
+        return step;
+    }
+
     /** The condition of a read is met. */
     public void ready(ReadStep step, MachineState current) {
         step.isReady = true;
@@ -196,7 +206,7 @@ public final class SessionLane {
     }
 
     private void count() {
-        size = steps.size() + underWay;
+        size = steps.size() + underWay - checks;
     }
 
     private void doFirst(Runnable work) {
@@ -220,6 +230,7 @@ public final class SessionLane {
     private boolean ranFirst(MachineState current) {
         Step first = steps.peekFirst();
         if (first instanceof ReadStep read && read.isReady) {
+            checks -= read.holdsWrites ? 1 : 0;
             doFirst(() -> read.body.accept(current));
             return true;
         }
@@ -352,7 +363,7 @@ public final class SessionLane {
                     break;
                 }
                 found.addFirst(write);
-            } else if (step instanceof ReadStep read && !read.isReady) {
+            } else if (step instanceof ReadStep read && (!read.isReady || read.holdsWrites)) {
                 found.clear();
             }
         }
@@ -378,6 +389,7 @@ public final class SessionLane {
         steps.clear();
         size = 0;
         writes = 0;
+        checks = 0;
         unsentWrites = 0;
     }
 

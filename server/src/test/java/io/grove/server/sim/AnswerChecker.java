@@ -2,8 +2,12 @@ package io.grove.server.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.command.Command;
+import io.grove.command.CommandEnvelope;
 import io.grove.machine.Applied;
+import io.grove.machine.CoordinationMachine;
 import io.grove.machine.MachineState;
+import io.grove.machine.StandIn;
 import io.grove.server.request.Answer;
 import io.grove.server.request.Consistency;
 import io.grove.server.request.Query;
@@ -26,6 +30,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Compares the answers of one session with the truth at their zxid, which the oracle knows. */
 final class AnswerChecker {
@@ -154,9 +160,13 @@ final class AnswerChecker {
         if (!sent.isResent) {
             assertThat(applied.envelope().caller()).isEqualTo(sent.caller);
         }
-        assertThat(answer.reply())
-                .as("result of %s", applied.envelope())
-                .isIn(Reply.of(applied), Reply.of(unexplained(applied)));
+        if (StandIn.at(applied.envelope().command().target()) == null) {
+            assertThat(answer.reply())
+                    .as("result of %s", applied.envelope())
+                    .isIn(Reply.of(applied), Reply.of(unexplained(applied)));
+        } else {
+            checkDenied(sent, applied, answer.reply());
+        }
         assertThat(answer.writeZxid()).isLessThanOrEqualTo(answer.zxid());
 
         Map.Entry<Long, Long> before = writeZxids.lowerEntry(sent.writeNumber);
@@ -168,6 +178,37 @@ final class AnswerChecker {
                 .as("SESSION_FIFO: a read saw write %s, which came after it", sent.writeNumber)
                 .allMatch(zxid -> zxid < answer.writeZxid());
         ensemble.acknowledgedZxid = Math.max(ensemble.acknowledgedZxid, answer.writeZxid());
+    }
+
+    /** The write must fail in this way in some state between its sending and its stand-in. */
+    private void checkDenied(SimClient.Sent sent, Applied standIn, Reply reply) {
+        Command write = ((Request.Write) sent.request).command();
+        CommandEnvelope original = CommandEnvelope.ofEnsemble(standIn.envelope().caller(), owned(write));
+        assertThat(LongStream.range(sent.acknowledgedZxid, standIn.writeZxid())
+                        .mapToObj(zxid -> CoordinationMachine.apply(ensemble.oracle.stateAt(zxid), 0, original))
+                        .flatMap(trial -> Stream.of(Reply.of(trial), Reply.of(unexplained(trial)))))
+                .as("result of %s", write)
+                .contains(reply);
+    }
+
+    private Command owned(Command write) {
+        if (write instanceof Command.Multi multi) {
+            return new Command.Multi(multi.operations().stream()
+                    .map(part -> (Command.Operation) owned(part))
+                    .toList());
+        }
+        return write instanceof Command.Create create
+                ? new Command.Create(
+                        create.path(),
+                        create.data(),
+                        create.mode(),
+                        client.sessionId,
+                        create.ttlMs(),
+                        create.acl(),
+                        create.ifExists(),
+                        create.parents(),
+                        create.first())
+                : write;
     }
 
     /** As it is answered when it comes again. */

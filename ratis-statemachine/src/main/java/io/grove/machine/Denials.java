@@ -1,0 +1,93 @@
+package io.grove.machine;
+
+import io.grove.access.Access;
+import io.grove.access.AccessEdit;
+import io.grove.access.Duty;
+import io.grove.command.Command;
+import io.grove.command.CommandEnvelope;
+import io.grove.command.Result;
+import io.grove.tree.Caller;
+import io.grove.tree.Permission;
+import io.grove.tree.SystemPaths;
+import io.grove.tree.Znode;
+import io.grove.tree.ZnodePath;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Finds commands without permission before they are logged: a cheap estimate for all, then a trial for a few. */
+public record Denials(MachineState state, Access access) {
+    /** Whether the caller seems to lack a permission. This estimate may delay a command, but must never reject it. */
+    public static boolean isLikely(MachineState state, Caller caller, Command command) {
+        Access access = state.accessOf(caller);
+        return Dispatch.denial(access, command) != null || !new Denials(state, access).allows(command);
+    }
+
+    /** The outcome of a command that is denied in this state; null if the command has to be logged as it is. */
+    public static @Nullable Applied failedTrial(MachineState state, Caller caller, Command command) {
+        // A stand-in cannot express the audit operations kill_session and reset_acl.
+        boolean isKept =
+                command instanceof Command.CloseSession || caller.identities().contains(Caller.ACL_RESET);
+        // Only the leader limits the heap that the deletion of a tree takes.
+        isKept |= command instanceof Command.Multi multi
+                && multi.operations().stream()
+                        .anyMatch(part -> part instanceof Command.DeleteTree && !isLikely(state, caller, part));
+        if (isKept || !isLikely(state, caller, command)) {
+            return null;
+        }
+        Applied trial = CoordinationMachine.apply(state, state.timeMs(), CommandEnvelope.ofEnsemble(caller, command));
+        return trial.result() instanceof Result.Failure ? trial : null;
+    }
+
+    private boolean allows(Command command) {
+        ZnodePath path = command instanceof Command.OfPath named ? named.path() : ZnodePath.ROOT;
+        return switch (command.kind()) {
+            case MULTI -> {
+                // Any caller could log a commit that is empty, or only reads the member list.
+                List<Command.Operation> parts = ((Command.Multi) command).operations();
+                yield parts.stream().allMatch(this::allows)
+                        && !parts.stream().allMatch(part -> part.target().equals(SystemPaths.CONFIG.value()));
+            }
+            case CREATE -> allowsCreate((Command.Create) command);
+            case SET_DATA, ADD -> isListed(Permission.WRITE, path, 0);
+            case SET_ACL -> isListed(Permission.ADMIN, path, 0);
+            case DELETE, DELETE_TREE -> isListed(Permission.DELETE, path, 1);
+            case CHECK, CHECK_NOT_EXISTS, READ_STAT, READ_DATA, READ_CHILDREN -> isListed(Permission.READ, path, 0);
+            case SET_QUOTA -> access.quotaDenial(path, state.tree()) == null;
+            case CHANGE_ACCESS -> {
+                List<AccessEdit> edits = ((Command.ChangeAccess) command).edits();
+                yield access.isAdministrator(state.tree())
+                        || OwnerChanges.refusalOfEdits(new Draft(state, 0, access.caller()), edits) == null;
+            }
+            case MOVE, MOVE_TENANT -> access.isAdministrator(state.tree());
+            case RAISE_FEATURE_LEVEL -> access.has(Duty.MEMBERS, state.tree());
+            case CLOSE_SESSION ->
+                ((Command.CloseSession) command).reason() != Command.CloseReason.KILLED
+                        || access.has(Duty.SESSIONS, state.tree());
+            case BARRIER -> access.caller().isSuper(); // For a client, it replaces a malformed write.
+            case OPEN_SESSION, ATTACH_SESSION, LINGER, JOIN_TENANT, REAP, PUBLISH_CONFIG -> true;
+        };
+    }
+
+    /** A malformed path is treated as denied, because the apply checks no grant for it. */
+    private boolean allowsCreate(Command.Create create) {
+        ZnodePath path = CreateHandler.validOrNull(create.mode().isSequential() ? create.path() + "0" : create.path());
+        return path != null
+                && isListed(Permission.CREATE, path, 1)
+                && (create.ifExists() != Command.IfExists.SET_DATA || isListed(Permission.WRITE, path, 0));
+    }
+
+    /** Checks the ACL of the znode some levels above a path. For a missing znode, its nearest ancestor decides. */
+    private boolean isListed(Permission permission, ZnodePath path, int levelsAbove) {
+        String[] names = path.names();
+        Znode znode = state.tree().root();
+        for (int i = 0; i < names.length - levelsAbove; i++) {
+            Znode child = znode.child(names[i]);
+            if (child == null) {
+                // An earlier write of the caller may be about to create the znode.
+                return access.isListed(permission, znode.acl()) || access.isListed(Permission.CREATE, znode.acl());
+            }
+            znode = child;
+        }
+        return access.isListed(permission, znode.acl());
+    }
+}
