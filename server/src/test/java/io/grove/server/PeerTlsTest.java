@@ -147,6 +147,7 @@ class PeerTlsTest {
             ensemble.startMember("m" + i, flags("required", files));
         }
         ensemble.awaitReady();
+        awaitAllConnections();
         TestAuthority successor = TestAuthority.of("successor");
         String former = Files.readString(files.trust());
         TlsFiles renewed = successor.write(folder, "renewed", successor.issue("CN=renewed"));
@@ -168,6 +169,20 @@ class PeerTlsTest {
         assertThat(logged("peer_refused"))
                 .allMatch(line -> line.contains("it closed the connection during the handshake"));
         assertThat(logged("peer_without_tls")).noneMatch(line -> line.contains("certificate"));
+    }
+
+    /**
+     * A handshake uses the certificate that its member had when it began, so one that overlaps the last two steps is
+     * rightly rejected. A ready member may still be connecting, to compare digests or to forward its first write.
+     */
+    private void awaitAllConnections() {
+        for (String id : ensemble.running()) {
+            create(id, "/from-" + id);
+            await().atMost(LONG)
+                    .untilAsserted(() -> assertThat(ensemble.server(id).knownFeatureLevels())
+                            .hasSize(3)
+                            .doesNotContainValue(0));
+        }
     }
 
     private void awaitRenewals(int count) {
