@@ -5,8 +5,6 @@ import io.grove.server.endpoint.NetworkBuffers;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.shaded.io.grpc.netty.InternalProtocolNegotiator.ProtocolNegotiator;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
-import io.grpc.netty.shaded.io.netty.buffer.ByteBufUtil;
-import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
@@ -126,9 +124,16 @@ final class ArrivingFrames extends Http2FrameListenerDecorator {
         }
         return switch (call.arrives(data, messageBytesMax)) {
             case PASSES -> super.onDataRead(context, id, data, padding, isEnd);
-            // A frame that waits would keep the whole buffer into which it was read.
-            case WAITS ->
-                super.onDataRead(context, id, Unpooled.wrappedBuffer(ByteBufUtil.getBytes(data)), padding, isEnd);
+            case WAITS -> {
+                // The frame would retain its whole read buffer. A pooled copy spares the collector.
+                ByteBuf copy = context.alloc().heapBuffer(data.readableBytes());
+                try {
+                    copy.writeBytes(data, data.readerIndex(), data.readableBytes());
+                    yield super.onDataRead(context, id, copy, padding, isEnd);
+                } finally {
+                    copy.release();
+                }
+            }
             case DROPPED -> data.readableBytes() + padding;
         };
     }

@@ -1,5 +1,9 @@
 package io.grove.server.endpoint.grpc;
 
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
+import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.BindableService;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -8,7 +12,10 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
+import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Objects;
 
 /**
  * Parses the requests of a service behind its interceptors, so that {@link CrashGuard} meets those that are malformed.
@@ -46,10 +53,17 @@ final class LateParsing {
     private static <T, R> ServerMethodDefinition<InputStream, R> unparsed(ServerMethodDefinition<T, R> method) {
         MethodDescriptor<T, R> descriptor = method.getMethodDescriptor();
         ServerCallHandler<T, R> handler = method.getServerCallHandler();
+        Parser<T> parser = parserOf(descriptor);
         return ServerMethodDefinition.create(
                 descriptor.toBuilder(UNPARSED, descriptor.getResponseMarshaller())
                         .build(),
-                (call, headers) -> new Parser<>(descriptor, begin(handler, call, headers)));
+                (call, headers) -> new Parsing<>(parser, begin(handler, call, headers)));
+    }
+
+    @SuppressWarnings("unchecked") // A prototype's parser returns messages of its type.
+    private static <T> Parser<T> parserOf(MethodDescriptor<T, ?> method) {
+        T prototype = ((MethodDescriptor.PrototypeMarshaller<T>) method.getRequestMarshaller()).getMessagePrototype();
+        return (Parser<T>) ((MessageLite) Objects.requireNonNull(prototype)).getParserForType();
     }
 
     /** A call only sends answers, so that the type of its requests does not matter to it. */
@@ -59,18 +73,32 @@ final class LateParsing {
         return handler.startCall((ServerCall<T, R>) call, headers);
     }
 
-    private static final class Parser<T> extends ServerCall.Listener<InputStream> {
-        private final MethodDescriptor<T, ?> method;
+    private static final class Parsing<T> extends ServerCall.Listener<InputStream> {
+        private final Parser<T> parser;
         private final ServerCall.Listener<T> listener;
 
-        Parser(MethodDescriptor<T, ?> method, ServerCall.Listener<T> listener) {
-            this.method = method;
+        Parsing(Parser<T> parser, ServerCall.Listener<T> listener) {
+            this.parser = parser;
             this.listener = listener;
         }
 
         @Override
         public void onMessage(InputStream message) {
-            listener.onMessage(method.parseRequest(message));
+            listener.onMessage(parse(message));
+        }
+
+        /** Unlike gRPC's marshaller, it copies neither the message nor its values. */
+        private T parse(InputStream message) {
+            try {
+                CodedInputStream in =
+                        UnsafeByteOperations.unsafeWrap(message.readAllBytes()).newCodedInput();
+                in.enableAliasing(true);
+                T request = parser.parseFrom(in);
+                in.checkLastTagWas(0);
+                return request;
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
 
         @Override

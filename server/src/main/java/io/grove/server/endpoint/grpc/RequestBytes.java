@@ -69,6 +69,12 @@ public final class RequestBytes {
         int work() {
             return work;
         }
+
+        /** Returns the whole message without a copy. */
+        @Override
+        public synchronized byte[] readAllBytes() {
+            return buf;
+        }
     }
 
     /** With the limit for the message when it is inflated. */
