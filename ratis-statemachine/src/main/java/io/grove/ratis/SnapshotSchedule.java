@@ -19,6 +19,9 @@ final class SnapshotSchedule {
     /** Members take turns, so that a snapshot never slows down a majority at once. */
     private final long phaseEntries;
 
+    /** Members have no common count of bytes or time, so their limits differ instead, by up to a quarter. */
+    private final double limitShare;
+
     private final IdleSnapshotTrigger idleTrigger;
     private final AtomicLong bytesSinceCapture = new AtomicLong();
     private volatile Timestamp lastAttempt = Timestamp.currentTime();
@@ -29,6 +32,7 @@ final class SnapshotSchedule {
         int members = settings.members().size();
         int place = settings.members().indexOf(settings.selfMember());
         this.phaseEntries = this.settings.everyEntries() / members * place;
+        this.limitShare = 1 - place / (4.0 * members);
         this.idleTrigger = new IdleSnapshotTrigger(place);
     }
 
@@ -64,8 +68,8 @@ final class SnapshotSchedule {
         long times = 1 + stateBytes / STATE_BYTES_PER_LIMIT;
         return idleTrigger.isSnapshotDue(Timestamp.currentTimeNanos(), bytesSinceCapture.get(), znodeCount)
                 || turn(appliedIndex / times) > turn(latest / times)
-                || bytesSinceCapture.get() / times >= settings.everyBytes()
-                || (appliedIndex > latest && lastAttempt.elapsedTimeMs() >= settings.everyMs());
+                || bytesSinceCapture.get() / times >= settings.everyBytes() * limitShare
+                || (appliedIndex > latest && lastAttempt.elapsedTimeMs() >= settings.everyMs() * limitShare);
     }
 
     private long turn(long index) {

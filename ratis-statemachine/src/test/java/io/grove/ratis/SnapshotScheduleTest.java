@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.ratis.folder.RatisSettings;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +30,24 @@ class SnapshotScheduleTest {
         assertThat(schedule.isDue(0, 100_000, 0, GIB - 1)).isTrue();
         assertThat(schedule.isDue(0, 299_999, 0, 2 * GIB)).isFalse();
         assertThat(schedule.isDue(0, 300_000, 0, 2 * GIB)).isTrue();
+    }
+
+    @Test
+    void membersWithTheSameLargeEntriesDoNotSnapshotTogether() {
+        List<Integer> firstMebibytes = new ArrayList<>();
+        try (TestGroup group = new TestGroup(folder, 3)) {
+            group.snapshots = RatisSettings.Snapshots.DEFAULT;
+            for (String id : List.of("n1", "n2", "n3")) {
+                SnapshotSchedule schedule = new SnapshotSchedule(group.settings(id, true));
+                int mebibytes = 0;
+                for (; !schedule.isDue(0, mebibytes, 0, 0); mebibytes++) {
+                    schedule.applied(1 << 20);
+                }
+                firstMebibytes.add(mebibytes);
+            }
+        }
+
+        assertThat(firstMebibytes).containsExactly(256, 235, 214);
     }
 
     @Test
