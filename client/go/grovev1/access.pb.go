@@ -662,7 +662,9 @@ type GetAccessResponse struct {
 	// The paths that are not open, in order.
 	ClosedPaths []*ClosedPath `protobuf:"bytes,5,rep,name=closed_paths,json=closedPaths,proto3" json:"closed_paths,omitempty"`
 	// The tenants, by name.
-	Tenants       []*Tenant `protobuf:"bytes,6,rep,name=tenants,proto3" json:"tenants,omitempty"`
+	Tenants []*Tenant `protobuf:"bytes,6,rep,name=tenants,proto3" json:"tenants,omitempty"`
+	// The token issuers in the settings of the responding member. Not set by members of earlier versions.
+	TokenIssuers  *TokenIssuers `protobuf:"bytes,7,opt,name=token_issuers,json=tokenIssuers,proto3" json:"token_issuers,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -739,6 +741,59 @@ func (x *GetAccessResponse) GetTenants() []*Tenant {
 	return nil
 }
 
+func (x *GetAccessResponse) GetTokenIssuers() *TokenIssuers {
+	if x != nil {
+		return x.TokenIssuers
+	}
+	return nil
+}
+
+// The token issuers that a member trusts.
+type TokenIssuers struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Their names in `jwt` and `group` identities.
+	Names         []string `protobuf:"bytes,1,rep,name=names,proto3" json:"names,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *TokenIssuers) Reset() {
+	*x = TokenIssuers{}
+	mi := &file_grove_v1_access_proto_msgTypes[9]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *TokenIssuers) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*TokenIssuers) ProtoMessage() {}
+
+func (x *TokenIssuers) ProtoReflect() protoreflect.Message {
+	mi := &file_grove_v1_access_proto_msgTypes[9]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use TokenIssuers.ProtoReflect.Descriptor instead.
+func (*TokenIssuers) Descriptor() ([]byte, []int) {
+	return file_grove_v1_access_proto_rawDescGZIP(), []int{9}
+}
+
+func (x *TokenIssuers) GetNames() []string {
+	if x != nil {
+		return x.Names
+	}
+	return nil
+}
+
 // Changes the policy.
 type ChangeAccessRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -752,7 +807,7 @@ type ChangeAccessRequest struct {
 
 func (x *ChangeAccessRequest) Reset() {
 	*x = ChangeAccessRequest{}
-	mi := &file_grove_v1_access_proto_msgTypes[9]
+	mi := &file_grove_v1_access_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -764,7 +819,7 @@ func (x *ChangeAccessRequest) String() string {
 func (*ChangeAccessRequest) ProtoMessage() {}
 
 func (x *ChangeAccessRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_access_proto_msgTypes[9]
+	mi := &file_grove_v1_access_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -777,7 +832,7 @@ func (x *ChangeAccessRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeAccessRequest.ProtoReflect.Descriptor instead.
 func (*ChangeAccessRequest) Descriptor() ([]byte, []int) {
-	return file_grove_v1_access_proto_rawDescGZIP(), []int{9}
+	return file_grove_v1_access_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *ChangeAccessRequest) GetEdits() []*AccessEdit {
@@ -821,7 +876,7 @@ type AccessEdit struct {
 
 func (x *AccessEdit) Reset() {
 	*x = AccessEdit{}
-	mi := &file_grove_v1_access_proto_msgTypes[10]
+	mi := &file_grove_v1_access_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -833,7 +888,7 @@ func (x *AccessEdit) String() string {
 func (*AccessEdit) ProtoMessage() {}
 
 func (x *AccessEdit) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_access_proto_msgTypes[10]
+	mi := &file_grove_v1_access_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -846,7 +901,7 @@ func (x *AccessEdit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AccessEdit.ProtoReflect.Descriptor instead.
 func (*AccessEdit) Descriptor() ([]byte, []int) {
-	return file_grove_v1_access_proto_rawDescGZIP(), []int{10}
+	return file_grove_v1_access_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *AccessEdit) GetEdit() isAccessEdit_Edit {
@@ -1081,7 +1136,7 @@ type AddSecret struct {
 
 func (x *AddSecret) Reset() {
 	*x = AddSecret{}
-	mi := &file_grove_v1_access_proto_msgTypes[11]
+	mi := &file_grove_v1_access_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1093,7 +1148,7 @@ func (x *AddSecret) String() string {
 func (*AddSecret) ProtoMessage() {}
 
 func (x *AddSecret) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_access_proto_msgTypes[11]
+	mi := &file_grove_v1_access_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1106,7 +1161,7 @@ func (x *AddSecret) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddSecret.ProtoReflect.Descriptor instead.
 func (*AddSecret) Descriptor() ([]byte, []int) {
-	return file_grove_v1_access_proto_rawDescGZIP(), []int{11}
+	return file_grove_v1_access_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *AddSecret) GetUser() string {
@@ -1136,7 +1191,7 @@ type RemoveSecret struct {
 
 func (x *RemoveSecret) Reset() {
 	*x = RemoveSecret{}
-	mi := &file_grove_v1_access_proto_msgTypes[12]
+	mi := &file_grove_v1_access_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1148,7 +1203,7 @@ func (x *RemoveSecret) String() string {
 func (*RemoveSecret) ProtoMessage() {}
 
 func (x *RemoveSecret) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_access_proto_msgTypes[12]
+	mi := &file_grove_v1_access_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1161,7 +1216,7 @@ func (x *RemoveSecret) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveSecret.ProtoReflect.Descriptor instead.
 func (*RemoveSecret) Descriptor() ([]byte, []int) {
-	return file_grove_v1_access_proto_rawDescGZIP(), []int{12}
+	return file_grove_v1_access_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *RemoveSecret) GetUser() string {
@@ -1191,7 +1246,7 @@ type SetGrant struct {
 
 func (x *SetGrant) Reset() {
 	*x = SetGrant{}
-	mi := &file_grove_v1_access_proto_msgTypes[13]
+	mi := &file_grove_v1_access_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1203,7 +1258,7 @@ func (x *SetGrant) String() string {
 func (*SetGrant) ProtoMessage() {}
 
 func (x *SetGrant) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_access_proto_msgTypes[13]
+	mi := &file_grove_v1_access_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1216,7 +1271,7 @@ func (x *SetGrant) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetGrant.ProtoReflect.Descriptor instead.
 func (*SetGrant) Descriptor() ([]byte, []int) {
-	return file_grove_v1_access_proto_rawDescGZIP(), []int{13}
+	return file_grove_v1_access_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *SetGrant) GetRole() string {
@@ -1246,7 +1301,7 @@ type Binding struct {
 
 func (x *Binding) Reset() {
 	*x = Binding{}
-	mi := &file_grove_v1_access_proto_msgTypes[14]
+	mi := &file_grove_v1_access_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1258,7 +1313,7 @@ func (x *Binding) String() string {
 func (*Binding) ProtoMessage() {}
 
 func (x *Binding) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_access_proto_msgTypes[14]
+	mi := &file_grove_v1_access_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1271,7 +1326,7 @@ func (x *Binding) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Binding.ProtoReflect.Descriptor instead.
 func (*Binding) Descriptor() ([]byte, []int) {
-	return file_grove_v1_access_proto_rawDescGZIP(), []int{14}
+	return file_grove_v1_access_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Binding) GetRole() string {
@@ -1301,7 +1356,7 @@ type SetDuties struct {
 
 func (x *SetDuties) Reset() {
 	*x = SetDuties{}
-	mi := &file_grove_v1_access_proto_msgTypes[15]
+	mi := &file_grove_v1_access_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1313,7 +1368,7 @@ func (x *SetDuties) String() string {
 func (*SetDuties) ProtoMessage() {}
 
 func (x *SetDuties) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_access_proto_msgTypes[15]
+	mi := &file_grove_v1_access_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1326,7 +1381,7 @@ func (x *SetDuties) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetDuties.ProtoReflect.Descriptor instead.
 func (*SetDuties) Descriptor() ([]byte, []int) {
-	return file_grove_v1_access_proto_rawDescGZIP(), []int{15}
+	return file_grove_v1_access_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *SetDuties) GetRole() string {
@@ -1356,7 +1411,7 @@ type ChangeAccessResponse struct {
 
 func (x *ChangeAccessResponse) Reset() {
 	*x = ChangeAccessResponse{}
-	mi := &file_grove_v1_access_proto_msgTypes[16]
+	mi := &file_grove_v1_access_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1368,7 +1423,7 @@ func (x *ChangeAccessResponse) String() string {
 func (*ChangeAccessResponse) ProtoMessage() {}
 
 func (x *ChangeAccessResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_access_proto_msgTypes[16]
+	mi := &file_grove_v1_access_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1381,7 +1436,7 @@ func (x *ChangeAccessResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeAccessResponse.ProtoReflect.Descriptor instead.
 func (*ChangeAccessResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_access_proto_rawDescGZIP(), []int{16}
+	return file_grove_v1_access_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *ChangeAccessResponse) GetHeader() *ResponseHeader {
@@ -1413,7 +1468,7 @@ type ResetAclRequest struct {
 
 func (x *ResetAclRequest) Reset() {
 	*x = ResetAclRequest{}
-	mi := &file_grove_v1_access_proto_msgTypes[17]
+	mi := &file_grove_v1_access_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1425,7 +1480,7 @@ func (x *ResetAclRequest) String() string {
 func (*ResetAclRequest) ProtoMessage() {}
 
 func (x *ResetAclRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_access_proto_msgTypes[17]
+	mi := &file_grove_v1_access_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1438,7 +1493,7 @@ func (x *ResetAclRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResetAclRequest.ProtoReflect.Descriptor instead.
 func (*ResetAclRequest) Descriptor() ([]byte, []int) {
-	return file_grove_v1_access_proto_rawDescGZIP(), []int{17}
+	return file_grove_v1_access_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *ResetAclRequest) GetPath() string {
@@ -1475,7 +1530,7 @@ type ResetAclResponse struct {
 
 func (x *ResetAclResponse) Reset() {
 	*x = ResetAclResponse{}
-	mi := &file_grove_v1_access_proto_msgTypes[18]
+	mi := &file_grove_v1_access_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1487,7 +1542,7 @@ func (x *ResetAclResponse) String() string {
 func (*ResetAclResponse) ProtoMessage() {}
 
 func (x *ResetAclResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_access_proto_msgTypes[18]
+	mi := &file_grove_v1_access_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1500,7 +1555,7 @@ func (x *ResetAclResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResetAclResponse.ProtoReflect.Descriptor instead.
 func (*ResetAclResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_access_proto_rawDescGZIP(), []int{18}
+	return file_grove_v1_access_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *ResetAclResponse) GetHeader() *ResponseHeader {
@@ -1539,7 +1594,7 @@ type CheckAccessRequest struct {
 
 func (x *CheckAccessRequest) Reset() {
 	*x = CheckAccessRequest{}
-	mi := &file_grove_v1_access_proto_msgTypes[19]
+	mi := &file_grove_v1_access_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1551,7 +1606,7 @@ func (x *CheckAccessRequest) String() string {
 func (*CheckAccessRequest) ProtoMessage() {}
 
 func (x *CheckAccessRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_access_proto_msgTypes[19]
+	mi := &file_grove_v1_access_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1564,7 +1619,7 @@ func (x *CheckAccessRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CheckAccessRequest.ProtoReflect.Descriptor instead.
 func (*CheckAccessRequest) Descriptor() ([]byte, []int) {
-	return file_grove_v1_access_proto_rawDescGZIP(), []int{19}
+	return file_grove_v1_access_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *CheckAccessRequest) GetAction() isCheckAccessRequest_Action {
@@ -1646,7 +1701,7 @@ type CheckAccessResponse struct {
 
 func (x *CheckAccessResponse) Reset() {
 	*x = CheckAccessResponse{}
-	mi := &file_grove_v1_access_proto_msgTypes[20]
+	mi := &file_grove_v1_access_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1658,7 +1713,7 @@ func (x *CheckAccessResponse) String() string {
 func (*CheckAccessResponse) ProtoMessage() {}
 
 func (x *CheckAccessResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_access_proto_msgTypes[20]
+	mi := &file_grove_v1_access_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1671,7 +1726,7 @@ func (x *CheckAccessResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CheckAccessResponse.ProtoReflect.Descriptor instead.
 func (*CheckAccessResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_access_proto_rawDescGZIP(), []int{20}
+	return file_grove_v1_access_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *CheckAccessResponse) GetHeader() *ResponseHeader {
@@ -1706,7 +1761,7 @@ type ListTenantsRequest struct {
 
 func (x *ListTenantsRequest) Reset() {
 	*x = ListTenantsRequest{}
-	mi := &file_grove_v1_access_proto_msgTypes[21]
+	mi := &file_grove_v1_access_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1718,7 +1773,7 @@ func (x *ListTenantsRequest) String() string {
 func (*ListTenantsRequest) ProtoMessage() {}
 
 func (x *ListTenantsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_access_proto_msgTypes[21]
+	mi := &file_grove_v1_access_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1731,7 +1786,7 @@ func (x *ListTenantsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListTenantsRequest.ProtoReflect.Descriptor instead.
 func (*ListTenantsRequest) Descriptor() ([]byte, []int) {
-	return file_grove_v1_access_proto_rawDescGZIP(), []int{21}
+	return file_grove_v1_access_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *ListTenantsRequest) GetRead() *ReadOptions {
@@ -1754,7 +1809,7 @@ type ListTenantsResponse struct {
 
 func (x *ListTenantsResponse) Reset() {
 	*x = ListTenantsResponse{}
-	mi := &file_grove_v1_access_proto_msgTypes[22]
+	mi := &file_grove_v1_access_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1766,7 +1821,7 @@ func (x *ListTenantsResponse) String() string {
 func (*ListTenantsResponse) ProtoMessage() {}
 
 func (x *ListTenantsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_access_proto_msgTypes[22]
+	mi := &file_grove_v1_access_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1779,7 +1834,7 @@ func (x *ListTenantsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListTenantsResponse.ProtoReflect.Descriptor instead.
 func (*ListTenantsResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_access_proto_rawDescGZIP(), []int{22}
+	return file_grove_v1_access_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *ListTenantsResponse) GetHeader() *ResponseHeader {
@@ -1821,7 +1876,7 @@ type TenantUsage struct {
 
 func (x *TenantUsage) Reset() {
 	*x = TenantUsage{}
-	mi := &file_grove_v1_access_proto_msgTypes[23]
+	mi := &file_grove_v1_access_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1833,7 +1888,7 @@ func (x *TenantUsage) String() string {
 func (*TenantUsage) ProtoMessage() {}
 
 func (x *TenantUsage) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_access_proto_msgTypes[23]
+	mi := &file_grove_v1_access_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1846,7 +1901,7 @@ func (x *TenantUsage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TenantUsage.ProtoReflect.Descriptor instead.
 func (*TenantUsage) Descriptor() ([]byte, []int) {
-	return file_grove_v1_access_proto_rawDescGZIP(), []int{23}
+	return file_grove_v1_access_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *TenantUsage) GetTenant() *Tenant {
@@ -1943,14 +1998,17 @@ const file_grove_v1_access_proto_rawDesc = "" +
 	"\x13requests_per_second\x18\x05 \x01(\x03R\x11requestsPerSecond\x12\x14\n" +
 	"\x05burst\x18\x06 \x01(\x03R\x05burst\"=\n" +
 	"\x10GetAccessRequest\x12)\n" +
-	"\x04read\x18\x01 \x01(\v2\x15.grove.v1.ReadOptionsR\x04read\"\x96\x02\n" +
+	"\x04read\x18\x01 \x01(\v2\x15.grove.v1.ReadOptionsR\x04read\"\xd3\x02\n" +
 	"\x11GetAccessResponse\x120\n" +
 	"\x06header\x18\x01 \x01(\v2\x18.grove.v1.ResponseHeaderR\x06header\x12\x18\n" +
 	"\aversion\x18\x02 \x01(\x03R\aversion\x12$\n" +
 	"\x05users\x18\x03 \x03(\v2\x0e.grove.v1.UserR\x05users\x12*\n" +
 	"\x05roles\x18\x04 \x03(\v2\x14.grove.v1.AccessRoleR\x05roles\x127\n" +
 	"\fclosed_paths\x18\x05 \x03(\v2\x14.grove.v1.ClosedPathR\vclosedPaths\x12*\n" +
-	"\atenants\x18\x06 \x03(\v2\x10.grove.v1.TenantR\atenants\"\x86\x01\n" +
+	"\atenants\x18\x06 \x03(\v2\x10.grove.v1.TenantR\atenants\x12;\n" +
+	"\rtoken_issuers\x18\a \x01(\v2\x16.grove.v1.TokenIssuersR\ftokenIssuers\"$\n" +
+	"\fTokenIssuers\x12\x14\n" +
+	"\x05names\x18\x01 \x03(\tR\x05names\"\x86\x01\n" +
 	"\x13ChangeAccessRequest\x12*\n" +
 	"\x05edits\x18\x01 \x03(\v2\x14.grove.v1.AccessEditR\x05edits\x12.\n" +
 	"\x10expected_version\x18\x02 \x01(\x03H\x00R\x0fexpectedVersion\x88\x01\x01B\x13\n" +
@@ -2067,7 +2125,7 @@ func file_grove_v1_access_proto_rawDescGZIP() []byte {
 }
 
 var file_grove_v1_access_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
-var file_grove_v1_access_proto_msgTypes = make([]protoimpl.MessageInfo, 24)
+var file_grove_v1_access_proto_msgTypes = make([]protoimpl.MessageInfo, 25)
 var file_grove_v1_access_proto_goTypes = []any{
 	(Duty)(0),                    // 0: grove.v1.Duty
 	(PathMode)(0),                // 1: grove.v1.PathMode
@@ -2080,82 +2138,84 @@ var file_grove_v1_access_proto_goTypes = []any{
 	(*TenantLimits)(nil),         // 8: grove.v1.TenantLimits
 	(*GetAccessRequest)(nil),     // 9: grove.v1.GetAccessRequest
 	(*GetAccessResponse)(nil),    // 10: grove.v1.GetAccessResponse
-	(*ChangeAccessRequest)(nil),  // 11: grove.v1.ChangeAccessRequest
-	(*AccessEdit)(nil),           // 12: grove.v1.AccessEdit
-	(*AddSecret)(nil),            // 13: grove.v1.AddSecret
-	(*RemoveSecret)(nil),         // 14: grove.v1.RemoveSecret
-	(*SetGrant)(nil),             // 15: grove.v1.SetGrant
-	(*Binding)(nil),              // 16: grove.v1.Binding
-	(*SetDuties)(nil),            // 17: grove.v1.SetDuties
-	(*ChangeAccessResponse)(nil), // 18: grove.v1.ChangeAccessResponse
-	(*ResetAclRequest)(nil),      // 19: grove.v1.ResetAclRequest
-	(*ResetAclResponse)(nil),     // 20: grove.v1.ResetAclResponse
-	(*CheckAccessRequest)(nil),   // 21: grove.v1.CheckAccessRequest
-	(*CheckAccessResponse)(nil),  // 22: grove.v1.CheckAccessResponse
-	(*ListTenantsRequest)(nil),   // 23: grove.v1.ListTenantsRequest
-	(*ListTenantsResponse)(nil),  // 24: grove.v1.ListTenantsResponse
-	(*TenantUsage)(nil),          // 25: grove.v1.TenantUsage
-	(*Identity)(nil),             // 26: grove.v1.Identity
-	(Permission)(0),              // 27: grove.v1.Permission
-	(*ReadOptions)(nil),          // 28: grove.v1.ReadOptions
-	(*ResponseHeader)(nil),       // 29: grove.v1.ResponseHeader
-	(*Acl)(nil),                  // 30: grove.v1.Acl
-	(*Stat)(nil),                 // 31: grove.v1.Stat
+	(*TokenIssuers)(nil),         // 11: grove.v1.TokenIssuers
+	(*ChangeAccessRequest)(nil),  // 12: grove.v1.ChangeAccessRequest
+	(*AccessEdit)(nil),           // 13: grove.v1.AccessEdit
+	(*AddSecret)(nil),            // 14: grove.v1.AddSecret
+	(*RemoveSecret)(nil),         // 15: grove.v1.RemoveSecret
+	(*SetGrant)(nil),             // 16: grove.v1.SetGrant
+	(*Binding)(nil),              // 17: grove.v1.Binding
+	(*SetDuties)(nil),            // 18: grove.v1.SetDuties
+	(*ChangeAccessResponse)(nil), // 19: grove.v1.ChangeAccessResponse
+	(*ResetAclRequest)(nil),      // 20: grove.v1.ResetAclRequest
+	(*ResetAclResponse)(nil),     // 21: grove.v1.ResetAclResponse
+	(*CheckAccessRequest)(nil),   // 22: grove.v1.CheckAccessRequest
+	(*CheckAccessResponse)(nil),  // 23: grove.v1.CheckAccessResponse
+	(*ListTenantsRequest)(nil),   // 24: grove.v1.ListTenantsRequest
+	(*ListTenantsResponse)(nil),  // 25: grove.v1.ListTenantsResponse
+	(*TenantUsage)(nil),          // 26: grove.v1.TenantUsage
+	(*Identity)(nil),             // 27: grove.v1.Identity
+	(Permission)(0),              // 28: grove.v1.Permission
+	(*ReadOptions)(nil),          // 29: grove.v1.ReadOptions
+	(*ResponseHeader)(nil),       // 30: grove.v1.ResponseHeader
+	(*Acl)(nil),                  // 31: grove.v1.Acl
+	(*Stat)(nil),                 // 32: grove.v1.Stat
 }
 var file_grove_v1_access_proto_depIdxs = []int32{
 	3,  // 0: grove.v1.User.secrets:type_name -> grove.v1.Secret
-	26, // 1: grove.v1.AccessRole.members:type_name -> grove.v1.Identity
+	27, // 1: grove.v1.AccessRole.members:type_name -> grove.v1.Identity
 	5,  // 2: grove.v1.AccessRole.grants:type_name -> grove.v1.Grant
 	0,  // 3: grove.v1.AccessRole.duties:type_name -> grove.v1.Duty
-	27, // 4: grove.v1.Grant.permissions:type_name -> grove.v1.Permission
+	28, // 4: grove.v1.Grant.permissions:type_name -> grove.v1.Permission
 	1,  // 5: grove.v1.ClosedPath.mode:type_name -> grove.v1.PathMode
 	8,  // 6: grove.v1.Tenant.limits:type_name -> grove.v1.TenantLimits
-	28, // 7: grove.v1.GetAccessRequest.read:type_name -> grove.v1.ReadOptions
-	29, // 8: grove.v1.GetAccessResponse.header:type_name -> grove.v1.ResponseHeader
+	29, // 7: grove.v1.GetAccessRequest.read:type_name -> grove.v1.ReadOptions
+	30, // 8: grove.v1.GetAccessResponse.header:type_name -> grove.v1.ResponseHeader
 	2,  // 9: grove.v1.GetAccessResponse.users:type_name -> grove.v1.User
 	4,  // 10: grove.v1.GetAccessResponse.roles:type_name -> grove.v1.AccessRole
 	6,  // 11: grove.v1.GetAccessResponse.closed_paths:type_name -> grove.v1.ClosedPath
 	7,  // 12: grove.v1.GetAccessResponse.tenants:type_name -> grove.v1.Tenant
-	12, // 13: grove.v1.ChangeAccessRequest.edits:type_name -> grove.v1.AccessEdit
-	13, // 14: grove.v1.AccessEdit.add_secret:type_name -> grove.v1.AddSecret
-	14, // 15: grove.v1.AccessEdit.remove_secret:type_name -> grove.v1.RemoveSecret
-	15, // 16: grove.v1.AccessEdit.set_grant:type_name -> grove.v1.SetGrant
-	16, // 17: grove.v1.AccessEdit.bind:type_name -> grove.v1.Binding
-	16, // 18: grove.v1.AccessEdit.unbind:type_name -> grove.v1.Binding
-	17, // 19: grove.v1.AccessEdit.set_duties:type_name -> grove.v1.SetDuties
-	6,  // 20: grove.v1.AccessEdit.set_mode:type_name -> grove.v1.ClosedPath
-	7,  // 21: grove.v1.AccessEdit.set_tenant:type_name -> grove.v1.Tenant
-	5,  // 22: grove.v1.SetGrant.grant:type_name -> grove.v1.Grant
-	26, // 23: grove.v1.Binding.member:type_name -> grove.v1.Identity
-	0,  // 24: grove.v1.SetDuties.duties:type_name -> grove.v1.Duty
-	29, // 25: grove.v1.ChangeAccessResponse.header:type_name -> grove.v1.ResponseHeader
-	30, // 26: grove.v1.ResetAclRequest.acl:type_name -> grove.v1.Acl
-	29, // 27: grove.v1.ResetAclResponse.header:type_name -> grove.v1.ResponseHeader
-	31, // 28: grove.v1.ResetAclResponse.stat:type_name -> grove.v1.Stat
-	27, // 29: grove.v1.CheckAccessRequest.permission:type_name -> grove.v1.Permission
-	0,  // 30: grove.v1.CheckAccessRequest.duty:type_name -> grove.v1.Duty
-	26, // 31: grove.v1.CheckAccessRequest.identities:type_name -> grove.v1.Identity
-	28, // 32: grove.v1.CheckAccessRequest.read:type_name -> grove.v1.ReadOptions
-	29, // 33: grove.v1.CheckAccessResponse.header:type_name -> grove.v1.ResponseHeader
-	28, // 34: grove.v1.ListTenantsRequest.read:type_name -> grove.v1.ReadOptions
-	29, // 35: grove.v1.ListTenantsResponse.header:type_name -> grove.v1.ResponseHeader
-	25, // 36: grove.v1.ListTenantsResponse.tenants:type_name -> grove.v1.TenantUsage
-	7,  // 37: grove.v1.TenantUsage.tenant:type_name -> grove.v1.Tenant
-	9,  // 38: grove.v1.AccessService.GetAccess:input_type -> grove.v1.GetAccessRequest
-	11, // 39: grove.v1.AccessService.ChangeAccess:input_type -> grove.v1.ChangeAccessRequest
-	19, // 40: grove.v1.AccessService.ResetAcl:input_type -> grove.v1.ResetAclRequest
-	21, // 41: grove.v1.AccessService.CheckAccess:input_type -> grove.v1.CheckAccessRequest
-	23, // 42: grove.v1.AccessService.ListTenants:input_type -> grove.v1.ListTenantsRequest
-	10, // 43: grove.v1.AccessService.GetAccess:output_type -> grove.v1.GetAccessResponse
-	18, // 44: grove.v1.AccessService.ChangeAccess:output_type -> grove.v1.ChangeAccessResponse
-	20, // 45: grove.v1.AccessService.ResetAcl:output_type -> grove.v1.ResetAclResponse
-	22, // 46: grove.v1.AccessService.CheckAccess:output_type -> grove.v1.CheckAccessResponse
-	24, // 47: grove.v1.AccessService.ListTenants:output_type -> grove.v1.ListTenantsResponse
-	43, // [43:48] is the sub-list for method output_type
-	38, // [38:43] is the sub-list for method input_type
-	38, // [38:38] is the sub-list for extension type_name
-	38, // [38:38] is the sub-list for extension extendee
-	0,  // [0:38] is the sub-list for field type_name
+	11, // 13: grove.v1.GetAccessResponse.token_issuers:type_name -> grove.v1.TokenIssuers
+	13, // 14: grove.v1.ChangeAccessRequest.edits:type_name -> grove.v1.AccessEdit
+	14, // 15: grove.v1.AccessEdit.add_secret:type_name -> grove.v1.AddSecret
+	15, // 16: grove.v1.AccessEdit.remove_secret:type_name -> grove.v1.RemoveSecret
+	16, // 17: grove.v1.AccessEdit.set_grant:type_name -> grove.v1.SetGrant
+	17, // 18: grove.v1.AccessEdit.bind:type_name -> grove.v1.Binding
+	17, // 19: grove.v1.AccessEdit.unbind:type_name -> grove.v1.Binding
+	18, // 20: grove.v1.AccessEdit.set_duties:type_name -> grove.v1.SetDuties
+	6,  // 21: grove.v1.AccessEdit.set_mode:type_name -> grove.v1.ClosedPath
+	7,  // 22: grove.v1.AccessEdit.set_tenant:type_name -> grove.v1.Tenant
+	5,  // 23: grove.v1.SetGrant.grant:type_name -> grove.v1.Grant
+	27, // 24: grove.v1.Binding.member:type_name -> grove.v1.Identity
+	0,  // 25: grove.v1.SetDuties.duties:type_name -> grove.v1.Duty
+	30, // 26: grove.v1.ChangeAccessResponse.header:type_name -> grove.v1.ResponseHeader
+	31, // 27: grove.v1.ResetAclRequest.acl:type_name -> grove.v1.Acl
+	30, // 28: grove.v1.ResetAclResponse.header:type_name -> grove.v1.ResponseHeader
+	32, // 29: grove.v1.ResetAclResponse.stat:type_name -> grove.v1.Stat
+	28, // 30: grove.v1.CheckAccessRequest.permission:type_name -> grove.v1.Permission
+	0,  // 31: grove.v1.CheckAccessRequest.duty:type_name -> grove.v1.Duty
+	27, // 32: grove.v1.CheckAccessRequest.identities:type_name -> grove.v1.Identity
+	29, // 33: grove.v1.CheckAccessRequest.read:type_name -> grove.v1.ReadOptions
+	30, // 34: grove.v1.CheckAccessResponse.header:type_name -> grove.v1.ResponseHeader
+	29, // 35: grove.v1.ListTenantsRequest.read:type_name -> grove.v1.ReadOptions
+	30, // 36: grove.v1.ListTenantsResponse.header:type_name -> grove.v1.ResponseHeader
+	26, // 37: grove.v1.ListTenantsResponse.tenants:type_name -> grove.v1.TenantUsage
+	7,  // 38: grove.v1.TenantUsage.tenant:type_name -> grove.v1.Tenant
+	9,  // 39: grove.v1.AccessService.GetAccess:input_type -> grove.v1.GetAccessRequest
+	12, // 40: grove.v1.AccessService.ChangeAccess:input_type -> grove.v1.ChangeAccessRequest
+	20, // 41: grove.v1.AccessService.ResetAcl:input_type -> grove.v1.ResetAclRequest
+	22, // 42: grove.v1.AccessService.CheckAccess:input_type -> grove.v1.CheckAccessRequest
+	24, // 43: grove.v1.AccessService.ListTenants:input_type -> grove.v1.ListTenantsRequest
+	10, // 44: grove.v1.AccessService.GetAccess:output_type -> grove.v1.GetAccessResponse
+	19, // 45: grove.v1.AccessService.ChangeAccess:output_type -> grove.v1.ChangeAccessResponse
+	21, // 46: grove.v1.AccessService.ResetAcl:output_type -> grove.v1.ResetAclResponse
+	23, // 47: grove.v1.AccessService.CheckAccess:output_type -> grove.v1.CheckAccessResponse
+	25, // 48: grove.v1.AccessService.ListTenants:output_type -> grove.v1.ListTenantsResponse
+	44, // [44:49] is the sub-list for method output_type
+	39, // [39:44] is the sub-list for method input_type
+	39, // [39:39] is the sub-list for extension type_name
+	39, // [39:39] is the sub-list for extension extendee
+	0,  // [0:39] is the sub-list for field type_name
 }
 
 func init() { file_grove_v1_access_proto_init() }
@@ -2164,8 +2224,8 @@ func file_grove_v1_access_proto_init() {
 		return
 	}
 	file_grove_v1_common_proto_init()
-	file_grove_v1_access_proto_msgTypes[9].OneofWrappers = []any{}
-	file_grove_v1_access_proto_msgTypes[10].OneofWrappers = []any{
+	file_grove_v1_access_proto_msgTypes[10].OneofWrappers = []any{}
+	file_grove_v1_access_proto_msgTypes[11].OneofWrappers = []any{
 		(*AccessEdit_AddUser)(nil),
 		(*AccessEdit_RemoveUser)(nil),
 		(*AccessEdit_AddSecret)(nil),
@@ -2180,19 +2240,19 @@ func file_grove_v1_access_proto_init() {
 		(*AccessEdit_SetTenant)(nil),
 		(*AccessEdit_RemoveTenant)(nil),
 	}
-	file_grove_v1_access_proto_msgTypes[17].OneofWrappers = []any{}
-	file_grove_v1_access_proto_msgTypes[19].OneofWrappers = []any{
+	file_grove_v1_access_proto_msgTypes[18].OneofWrappers = []any{}
+	file_grove_v1_access_proto_msgTypes[20].OneofWrappers = []any{
 		(*CheckAccessRequest_Permission)(nil),
 		(*CheckAccessRequest_Duty)(nil),
 	}
-	file_grove_v1_access_proto_msgTypes[20].OneofWrappers = []any{}
+	file_grove_v1_access_proto_msgTypes[21].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_grove_v1_access_proto_rawDesc), len(file_grove_v1_access_proto_rawDesc)),
 			NumEnums:      2,
-			NumMessages:   24,
+			NumMessages:   25,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

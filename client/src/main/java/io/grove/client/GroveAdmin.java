@@ -1,6 +1,7 @@
 package io.grove.client;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
@@ -68,6 +69,14 @@ public interface GroveAdmin extends AutoCloseable {
      */
     default CompletableFuture<AccessPolicy> policy() {
         throw new UnsupportedOperationException("policy");
+    }
+
+    /**
+     * Returns the names of the token issuers that the responding member trusts; empty for a member of an earlier
+     * version, which does not report them. Rights and errors are those of {@link #policy}.
+     */
+    default CompletableFuture<Optional<List<String>>> tokenIssuers() {
+        throw new UnsupportedOperationException("tokenIssuers");
     }
 
     /**

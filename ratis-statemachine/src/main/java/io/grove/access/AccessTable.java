@@ -18,6 +18,9 @@ public final class AccessTable {
     /** Largest number of {@link #networks}: each write compares its caller with all of them. */
     public static final int NETWORKS_MAX = 100;
 
+    /** The most groups of a caller that a log entry has room for. */
+    private static final int LOGGED_GROUPS_MAX = 256;
+
     /** The size of an entry without its text. */
     private static final int ENTRY_SIZE = 40;
 
@@ -140,20 +143,28 @@ public final class AccessTable {
         return index.rolesOf(member) != null;
     }
 
-    /** The caller without the groups that no role names: they decide nothing, and would only fill the log. */
+    /**
+     * The caller without the groups that no role names: they decide nothing, and would only fill the log. Of the others
+     * it keeps as many as a log entry has room for.
+     */
     public Caller withoutUnnamedGroups(Caller caller) {
         for (Identity identity : caller.identities()) {
-            if (isUnnamedGroup(identity)) {
-                return new Caller(caller.identities().stream()
-                        .filter(other -> !isUnnamedGroup(other))
-                        .toList());
+            if (identity.scheme().equals(Identity.GROUP)) {
+                return withNamedGroups(caller);
             }
         }
         return caller;
     }
 
-    private boolean isUnnamedGroup(Identity identity) {
-        return identity.scheme().equals(Identity.GROUP) && !names(identity);
+    private Caller withNamedGroups(Caller caller) {
+        List<Identity> kept = new ArrayList<>();
+        int groups = 0;
+        for (Identity identity : caller.identities()) {
+            if (!identity.scheme().equals(Identity.GROUP) || (names(identity) && groups++ < LOGGED_GROUPS_MAX)) {
+                kept.add(identity);
+            }
+        }
+        return new Caller(kept);
     }
 
     /** The edits that build this policy from nothing. Digest and snapshot depend on their order. */

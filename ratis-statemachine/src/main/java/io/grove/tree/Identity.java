@@ -38,6 +38,9 @@ public record Identity(String scheme, String id) implements Comparable<Identity>
     /** Groups in tokens, as {@code ISSUER/GROUP}. This scheme is never in a list. */
     public static final String GROUP = "group";
 
+    /** The only group of a token whose issuer has left out the groups. */
+    public static final String OMITTED_GROUPS = "(omitted)";
+
     private static final int NAME_CHARS_MAX = 63;
 
     /** Superusers, who pass every check. This scheme is never in a list. */
@@ -52,6 +55,11 @@ public record Identity(String scheme, String id) implements Comparable<Identity>
     /** Whether the caller had to prove this identity. */
     public boolean isProven() {
         return !scheme.equals(WORLD) && !scheme.equals(IP) && !scheme.equals(AUTH);
+    }
+
+    /** Whether this is the group {@link #OMITTED_GROUPS} of some issuer. */
+    public boolean isOmittedGroups() {
+        return scheme.equals(GROUP) && id.endsWith("/" + OMITTED_GROUPS);
     }
 
     /** This identity as shown to callers without ADMIN: the digest of a password is left out. */

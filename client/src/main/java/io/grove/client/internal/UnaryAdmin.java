@@ -73,6 +73,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -242,14 +243,25 @@ final class UnaryAdmin implements GroveAdmin {
 
     @Override
     public CompletableFuture<AccessPolicy> policy() {
+        return getAccess(AccessMapping::policy);
+    }
+
+    @Override
+    public CompletableFuture<Optional<List<String>>> tokenIssuers() {
+        return getAccess(response -> response.hasTokenIssuers()
+                ? Optional.of(List.copyOf(response.getTokenIssuers().getNamesList()))
+                : Optional.empty());
+    }
+
+    private <T> CompletableFuture<T> getAccess(Function<GetAccessResponse, T> mapping) {
         GetAccessRequest request = GetAccessRequest.newBuilder()
                 .setRead(ReadRequests.read(ReadOptions.linearizable()))
                 .build();
-        return caller.<GetAccessResponse, AccessPolicy>ask(
+        return caller.<GetAccessResponse, T>ask(
                 CallTrace.begin(caller.tracing(), "get_access", null),
                 0,
                 accessCall((stub, out) -> stub.getAccess(request, out)),
-                AccessMapping::policy);
+                mapping);
     }
 
     @Override

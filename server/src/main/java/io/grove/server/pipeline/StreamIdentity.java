@@ -91,7 +91,8 @@ final class StreamIdentity {
         long count = after.identities().stream()
                 .filter(identity -> !isGroup(identity))
                 .count();
-        long bytes = CommandEnvelope.ofEnsemble(after, new Command.Barrier()).encodedBytesMax();
+        Caller logged = state.current().access().withoutUnnamedGroups(after);
+        long bytes = CommandEnvelope.ofEnsemble(logged, new Command.Barrier()).encodedBytesMax();
         if ((connection.kind().hasCountLimits() && count > IDENTITIES_MAX)
                 || bytes > RequestPipeline.ENVELOPE_BYTES_MAX) {
             return Reply.Refusal.of(RefusalReason.AUTH_FAILED, "the stream has too many identities");

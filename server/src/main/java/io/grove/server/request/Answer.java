@@ -1,5 +1,7 @@
 package io.grove.server.request;
 
+import io.grove.tree.Caller;
+
 /**
  * A reply with its position in the order of the log.
  *
@@ -23,6 +25,13 @@ public record Answer(long zxid, long writeZxid, Reply reply, boolean isPast) {
     /** The answer to a query on a past state. */
     public static Answer atPast(long zxid, Reply reply) {
         return new Answer(zxid, 0, reply, true);
+    }
+
+    /** See {@link Reply.Refusal#explainedTo}. */
+    public Answer explainedTo(Caller caller) {
+        return reply instanceof Reply.Refusal refusal
+                ? new Answer(zxid, writeZxid, refusal.explainedTo(caller), isPast)
+                : this;
     }
 
     /** Whether the request was refused. */

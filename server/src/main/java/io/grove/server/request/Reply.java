@@ -12,6 +12,7 @@ import io.grove.machine.Applied;
 import io.grove.machine.StandIn;
 import io.grove.session.Session;
 import io.grove.tree.Acl;
+import io.grove.tree.Caller;
 import io.grove.tree.Identity;
 import io.grove.tree.Permission;
 import io.grove.tree.Quota;
@@ -298,6 +299,15 @@ public sealed interface Reply {
                 facts.put(denial.pathFact(), denial.path().value());
             }
             return new Refusal(RefusalReason.NO_AUTH, denial.text(), facts, -1);
+        }
+
+        /** Adds the likely cause to NO_AUTH if the issuer has left the groups out of the caller's token. */
+        public Refusal explainedTo(Caller caller) {
+            if (reason != RefusalReason.NO_AUTH || caller.identities().stream().noneMatch(Identity::isOmittedGroups)) {
+                return this;
+            }
+            String cause = "; the caller's token has no groups, because its issuer omitted them";
+            return new Refusal(reason, message + cause, metadata, failedOperation, operations);
         }
 
         /** A limit is reached; the client may try again after this time. */

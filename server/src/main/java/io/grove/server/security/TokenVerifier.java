@@ -1,6 +1,7 @@
 package io.grove.server.security;
 
 import io.grove.server.shares.Owner;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Checks the tokens of clients. Thread-safe; it never blocks. */
@@ -17,4 +18,9 @@ public interface TokenVerifier {
      * @param owner the client, which takes turns with others
      */
     CompletableFuture<TokenVerdict> verify(Owner owner, String token);
+
+    /** The names of the trusted issuers. */
+    default List<String> issuerNames() {
+        return List.of();
+    }
 }

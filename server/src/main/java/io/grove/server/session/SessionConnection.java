@@ -117,7 +117,7 @@ public final class SessionConnection implements WatchSink, Renewal {
         if (isLongSilent && kind.takesEventsForHeartbeats()) {
             hasEventsInSilence = true;
         }
-        if (!outbox.offer(new OutboundFrame.Answered(xid, answer))) {
+        if (!outbox.offer(new OutboundFrame.Answered(xid, answer.explainedTo(caller)))) {
             throw new IllegalStateException("OUTBOX_ZXID_ORDER: an answer of zxid " + answer.zxid()
                     + " came after something newer, session " + sessionId);
         }

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A JWT of the right form. Nothing in it is proven before {@link #isSignedBy}. Keys that it names are never used. */
 final class Token {
-    static final int GROUPS_MAX = 256;
+    /** More than a token of the largest size can hold, unless the names are very short. */
+    static final int GROUPS_MAX = 1_000;
 
     /** The end of the year 9999. */
     private static final double SECONDS_MAX = 253_402_300_799.0;
@@ -24,6 +25,10 @@ final class Token {
     private static final List<String> ALGORITHMS =
             List.of("RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES384", "ES512");
     private static final Pattern FORM = Pattern.compile("[\\w-]++\\.[\\w-]++\\.[\\w-]*+");
+
+    /** An explicit type (RFC 8725, section 3.11) that is not that of an access token or an ID token. */
+    private static final Pattern OTHER_TYPE =
+            Pattern.compile("(?!(?:.*[/.-])?(?:at|id|id_token)\\+jwt$).*\\+jwt", Pattern.CASE_INSENSITIVE);
 
     private final JWSObject signed;
     private final Map<String, Object> claims;
@@ -58,6 +63,12 @@ final class Token {
         }
         if (header.getCriticalParams() != null || !header.isBase64URLEncodePayload()) {
             throw new InvalidTokenException("the token's header requires an unsupported extension");
+        }
+        // The header of a logout token may lack its type, but the claim "events" is required.
+        String type = String.valueOf(header.getType());
+        if (OTHER_TYPE.matcher(type).matches() || claims.get("events") instanceof Map) {
+            throw new InvalidTokenException("the token is not an access token or an ID token: it has another typ, or"
+                    + " the claim events of a logout token");
         }
         return new Token(signed, claims);
     }
@@ -115,11 +126,17 @@ final class Token {
     }
 
     private List<?> groups(String claim) {
-        Object value = claim.isEmpty() ? null : find(claims, claim);
+        Object value = claim.isEmpty() ? List.of() : find(claims, claim);
         if (value == null) {
-            return List.of();
+            return isOmitted(claim) ? List.of(Identity.OMITTED_GROUPS) : List.of();
         }
         return value instanceof List<?> several ? several : List.of(value);
+    }
+
+    /** Whether the issuer refers to a web service in place of the claim, as Entra ID does above 200 groups. */
+    private boolean isOmitted(String claim) {
+        return (claims.get("_claim_names") instanceof Map<?, ?> distributed && distributed.containsKey(claim))
+                || (claim.equals("groups") && "true".equals(String.valueOf(claims.get("hasgroups"))));
     }
 
     /** A name with dots may be that of one claim, such as a URL, or lead into objects. */
@@ -144,7 +161,7 @@ final class Token {
     }
 
     private String text(String claim) throws InvalidTokenException {
-        if (claims.get(claim) instanceof String text && !text.isEmpty()) {
+        if (find(claims, claim) instanceof String text && !text.isEmpty()) {
             return text;
         }
         throw new InvalidTokenException("the token has no string claim " + claim);

@@ -132,6 +132,11 @@ public final class Tokens implements TokenVerifier, AutoCloseable {
     }
 
     @Override
+    public List<String> issuerNames() {
+        return issuers.stream().map(keys -> keys.issuer().name()).toList();
+    }
+
+    @Override
     public CompletableFuture<TokenVerdict> verify(Owner owner, String token) {
         if (issuers.isEmpty()) {
             return NONE.verify(owner, token);

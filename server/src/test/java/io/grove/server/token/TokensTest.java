@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.JWSObject;
@@ -210,7 +211,7 @@ class TokensTest {
         assertInvalid(
                 tokens,
                 with("groups", Stream.concat(most.stream(), Stream.of("more")).toList()),
-                "257 groups");
+                "1001 groups");
         assertThat(outcome(tokens, with("groups", most))).isEqualTo(Outcome.ACCEPTED);
     }
 
@@ -247,6 +248,34 @@ class TokensTest {
                     "not signed by a key");
             assertThat(stranger.keyRequests()).isZero();
         }
+    }
+
+    @Test
+    void onlyAccessTokensAndIdTokensLogIn() throws Exception {
+        Tokens tokens = start();
+
+        for (String type : List.of("JWT", "at+jwt", "application/AT+JWT", "vendor-internal-at+jwt", "id_token+jwt")) {
+            assertThat(outcome(tokens, ofType(type))).as(type).isEqualTo(Outcome.ACCEPTED);
+        }
+        for (String type : List.of("logout+jwt", "application/secevent+JWT", "dpop+jwt", "eat+jwt")) {
+            assertInvalid(tokens, ofType(type), "not an access token or an ID token");
+        }
+        assertInvalid(tokens, with("events", Map.of("logout", Map.of())), "not an access token or an ID token");
+    }
+
+    private String ofType(String type) throws JOSEException {
+        RSAKey key = issuer.signingKey();
+        return signed(
+                new JWSHeader.Builder(JWSAlgorithm.RS256).keyID(key.getKeyID()).type(new JOSEObjectType(type)),
+                new RSASSASigner(key));
+    }
+
+    @Test
+    void dotsInTheSubjectClaimSelectNestedFields() throws Exception {
+        Tokens tokens = start("local.subject.claim=kubernetes.io.account.uid");
+        String token = with("kubernetes.io", Map.of("account", Map.of("uid", "14ee")));
+
+        assertThat(verdict(tokens, token).proven().identities()).contains(new Identity("jwt", "local/14ee"));
     }
 
     @Test

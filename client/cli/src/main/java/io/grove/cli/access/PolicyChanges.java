@@ -4,6 +4,7 @@ import io.grove.cli.JsonLine;
 import io.grove.cli.Output;
 import io.grove.cli.policy.PolicyFile;
 import io.grove.cli.policy.PolicyPlan;
+import io.grove.cli.policy.TokenIdentities;
 import io.grove.client.AccessEdit;
 import io.grove.client.AccessPolicy;
 import io.grove.client.Duty;
@@ -41,11 +42,12 @@ final class PolicyChanges {
                     "the file needs " + steps.size() + " edits, but one change is limited to " + EDITS_MAX
                             + "; split the policy into several files");
         }
+        List<AccessEdit> edits = steps.stream().map(PolicyPlan.Step::edit).toList();
         if (!isDryRun && !steps.isEmpty()) {
-            PolicyCommand.await(admin.changePolicy(
-                    steps.stream().map(PolicyPlan.Step::edit).toList(), OptionalLong.of(now.version())));
+            PolicyCommand.await(admin.changePolicy(edits, OptionalLong.of(now.version())));
         }
         steps.forEach(step -> print(step, output));
+        TokenIdentities.warningsOfBound(admin, edits).forEach(output::warning);
         if (steps.stream().anyMatch(step -> step.edit() instanceof AccessEdit.AddUser)) {
             output.remark("a new user has no secret until 'grove user rotate'");
         }

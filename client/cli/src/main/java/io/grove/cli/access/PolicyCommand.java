@@ -3,6 +3,7 @@ package io.grove.cli.access;
 import io.grove.cli.JsonLine;
 import io.grove.cli.Output;
 import io.grove.cli.admin.SessionsCommand;
+import io.grove.cli.policy.TokenIdentities;
 import io.grove.client.AccessEdit;
 import io.grove.client.AccessPolicy;
 import io.grove.client.GroveAdmin;
@@ -20,6 +21,7 @@ abstract class PolicyCommand extends SessionsCommand.AdminCommand {
     final int change(GroveAdmin admin, List<? extends AccessEdit> edits, JsonLine fields, String text) {
         long version = await(admin.changePolicy(List.copyOf(edits)));
         output().result(fields.put("version", version), version, text);
+        TokenIdentities.warningsOfBound(admin, edits).forEach(output()::warning);
         return 0;
     }
 

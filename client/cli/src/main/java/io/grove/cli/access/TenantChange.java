@@ -6,6 +6,7 @@ import io.grove.cli.Output;
 import io.grove.cli.policy.PolicyWords;
 import io.grove.cli.policy.TenantLimit;
 import io.grove.cli.policy.Texts;
+import io.grove.cli.policy.TokenIdentities;
 import io.grove.client.AccessEdit;
 import io.grove.client.AccessPolicy;
 import io.grove.client.GroveAdmin;
@@ -110,6 +111,7 @@ abstract class TenantChange extends NewSecrets {
                                 TenantReport.fields(tenant).put("version", version),
                                 users.isEmpty() ? version : "",
                                 done + ": " + PolicyWords.text(tenant)));
+        TokenIdentities.warningsOfBound(admin, edits).forEach(output()::warning);
     }
 
     /** Says what the tenant uses, and which limits that exceeds. */

@@ -2,6 +2,7 @@ package io.grove.cli.znode;
 
 import static io.grove.cli.ConnectedCommand.await;
 
+import io.grove.cli.policy.TokenIdentities;
 import io.grove.cli.subtree.Caller;
 import io.grove.client.AccessPolicy;
 import io.grove.client.Acl;
@@ -27,15 +28,18 @@ record AclReview(Caller caller, Acl acl) {
     /** The likely mistakes in the ACL. It connects as an administrator's client only if the ACL names other users. */
     List<String> warnings(Supplier<GroveAdmin> connect) {
         List<String> warnings = new ArrayList<>();
-        List<Identity> users = acl.entries().stream()
+        List<Identity> others = acl.entries().stream()
                 .map(AclEntry::identity)
-                .filter(identity ->
-                        identity.scheme().equals("user") && !caller.identities().contains(identity))
+                .filter(identity -> !caller.identities().contains(identity))
                 .distinct()
                 .toList();
-        if (!users.isEmpty()) {
+        List<Identity> users = others.stream()
+                .filter(identity -> identity.scheme().equals("user"))
+                .toList();
+        if (!users.isEmpty() || others.stream().anyMatch(TokenIdentities::isOfToken)) {
             try (GroveAdmin admin = connect.get()) {
-                warnings.addAll(unknown(users, admin));
+                warnings.addAll(TokenIdentities.warnings(admin, others));
+                warnings.addAll(users.isEmpty() ? List.of() : unknown(users, admin));
             } catch (GroveException e) {
                 String names = users.stream().map(Identity::toString).collect(Collectors.joining(", "));
                 warnings.add("cannot check whether these users exist: " + names + " (" + e.getMessage() + ")");

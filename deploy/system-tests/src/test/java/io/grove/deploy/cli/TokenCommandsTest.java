@@ -10,6 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -59,6 +62,62 @@ class TokenCommandsTest {
             ann.ok("status");
             ann.ok("rm", "/a");
         }
+    }
+
+    @Test
+    void identitiesThatMatchNoTokenGetAWarning() throws Exception {
+        Commands ann = grove.with("--token-file=" + valid);
+        Path policy = Files.writeString(
+                folder.resolve("policy.yaml"), "access: {roles: {filed: {members: ['jwt:locl/bob']}}}");
+        ann.ok("acl", "set", "/zookeeper", "world:anyone:r,jwt:local/ann:rwcda");
+        ann.ok("role", "grant", "team", "/team", "r");
+        ann.ok("create", "/listed");
+
+        assertThat(ann.run("role", "bind", "team", "group:local/ops", "jwt:local/bob")
+                        .err())
+                .isEmpty();
+        assertThat(ann.run("role", "bind", "team", "jwt:local/repo:*").err()).contains("* is not a wildcard");
+        assertThat(List.of(
+                        ann.run("role", "bind", "team", "group:locl/ops"),
+                        ann.run("tenant", "add", "misspelt", "--owner=group:locl/ops", "--owner=jwt:local/ann"),
+                        ann.run("apply", "-f", policy.toString()),
+                        ann.run("acl", "set", "/listed", "jwt:locl/bob:r,jwt:local/ann:rwcda")))
+                .allSatisfy(outcome -> {
+                    assertThat(outcome.exitCode()).as("%s", outcome).isZero();
+                    assertThat(outcome.err()).contains("no issuer named locl, only local");
+                });
+    }
+
+    @Test
+    void aCallerIsToldThatTheIssuerOmittedItsGroups() throws Exception {
+        Map<String, Object> claims = issuer.claims("bob", List.of(), Duration.ofHours(1));
+        claims.remove("groups");
+        Commands without = grove.with("--token-file=" + Files.writeString(folder.resolve("bob"), issuer.sign(claims)));
+        claims.put("_claim_names", Map.of("groups", "src1"));
+        Commands omitted = grove.with("--token-file=" + Files.writeString(folder.resolve("many"), issuer.sign(claims)));
+        Commands ann = grove.with("--token-file=" + valid);
+        ann.ok("create", "/private", "--acl=jwt:local/ann:rwcda");
+
+        for (String[] command : new String[][] {{"get", "/private"}, {"set", "/private", "x"}}) {
+            assertThat(omitted.run(command).err()).contains("NO_AUTH", "its issuer omitted them");
+            assertThat(without.run(command).err()).contains("NO_AUTH").doesNotContain("omitted");
+        }
+        ann.ok("rm", "/private");
+    }
+
+    @Test
+    void aTokenWithHundredsOfGroupsWorksWithAndWithoutASession() throws Exception {
+        List<String> groups = IntStream.range(0, 600).mapToObj(i -> "g" + i).toList();
+        Path file = Files.writeString(folder.resolve("groups"), issuer.token("eve", groups, Duration.ofHours(1)));
+        Commands eve = grove.with("--token-file=" + file);
+        Commands ann = grove.with("--token-file=" + valid);
+        ann.ok("role", "grant", "many", "/of-eve", "r");
+        ann.ok(Stream.concat(Stream.of("role", "bind", "many"), groups.stream().map(group -> "group:local/" + group))
+                .toArray(String[]::new));
+
+        eve.ok("create", "/of-eve");
+        assertThat(eve.ok("whoami")).contains("group:local/g599");
+        eve.ok("rm", "/of-eve");
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.grove.api.v1.ListTenantsRequest;
 import io.grove.api.v1.ListTenantsResponse;
 import io.grove.api.v1.ResetAclRequest;
 import io.grove.api.v1.ResetAclResponse;
+import io.grove.api.v1.TokenIssuers;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.grpc.mapping.AccessMapping;
 import io.grove.server.endpoint.grpc.mapping.Headers;
@@ -22,6 +23,7 @@ import io.grove.server.pipeline.MemberCore;
 import io.grove.server.pipeline.RequestPipeline;
 import io.grove.server.request.Operation;
 import io.grove.server.request.Reply;
+import io.grove.server.security.TokenVerifier;
 import io.grove.server.time.Ticker;
 import io.grove.tree.Caller;
 import io.grpc.stub.StreamObserver;
@@ -31,6 +33,7 @@ final class AccessGrpcService extends AccessServiceGrpc.AccessServiceImplBase {
     private final MemberCore core;
     private final RequestPipeline pipeline;
     private final Credentials credentials;
+    private final TokenVerifier tokens;
     private final Ticker ticker;
     private final UnaryAnswers calls;
     private final Headers headers;
@@ -39,6 +42,7 @@ final class AccessGrpcService extends AccessServiceGrpc.AccessServiceImplBase {
         this.core = services.core();
         this.pipeline = services.core().pipeline();
         this.credentials = services.core().credentials();
+        this.tokens = services.authenticator().tokens();
         this.ticker = services.ticker();
         this.calls = calls;
         this.headers = headers;
@@ -51,6 +55,7 @@ final class AccessGrpcService extends AccessServiceGrpc.AccessServiceImplBase {
                 observer,
                 timeoutMs -> pipeline.submitUnary(AccessMapping.read(request), Callers.current(), timeoutMs),
                 answer -> AccessMapping.policy((Reply.Policy) answer.reply())
+                        .setTokenIssuers(TokenIssuers.newBuilder().addAllNames(tokens.issuerNames()))
                         .setHeader(headers.ofRead(request.getRead(), answer))
                         .build());
     }

@@ -86,14 +86,15 @@ final class UnaryAnswers {
         } finally {
             FollowUp.run();
         }
+        Caller caller = Callers.current();
         if (future.isDone()) {
-            answer(operation, observer, future.join(), translation, start);
+            answer(operation, observer, future.join().explainedTo(caller), translation, start);
         } else {
             long id = lastCall.incrementAndGet();
             waiting.put(id, future);
             whenAnswered(future, executor, answer -> {
                 waiting.remove(id);
-                answer(operation, observer, answer, translation, start);
+                answer(operation, observer, answer.explainedTo(caller), translation, start);
             });
         }
     }

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 /** Converts the messages of the access policy. Throws {@link RefusedException} for invalid ones. */
 public final class AccessMapping {
     /** As many as a token may have groups, and some more. */
-    private static final int IDENTITIES_MAX = 300;
+    private static final int IDENTITIES_MAX = 1_100;
 
     private AccessMapping() {}
 
