@@ -6,14 +6,18 @@ import io.grove.access.Tenant.Limits;
 import io.grove.command.Command;
 import io.grove.command.CommandKind;
 import io.grove.command.Expected;
+import io.grove.server.audit.AuditLog;
+import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
 import io.grove.server.config.TestConfig;
+import io.grove.server.endpoint.AuditedRequests;
 import io.grove.server.pipeline.RequestPipeline;
 import io.grove.server.pipeline.SessionStream;
 import io.grove.server.request.Answer;
 import io.grove.server.request.Consistency;
 import io.grove.server.request.Credential;
 import io.grove.server.request.OpenSessionParams;
+import io.grove.server.request.Operation;
 import io.grove.server.request.Query;
 import io.grove.server.request.ReadOptions;
 import io.grove.server.request.RefusalReason;
@@ -26,7 +30,9 @@ import io.grove.server.watch.WatchMode;
 import io.grove.testing.States;
 import io.grove.tree.Caller;
 import io.grove.tree.Identity;
+import io.grove.tree.SessionId;
 import io.grove.tree.ZnodePath;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +42,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What anonymous callers, rejected callers and throttled tenants can cost: the table in {@code overload.md}. */
 class SharedResourcesTest {
@@ -104,6 +111,25 @@ class SharedResourcesTest {
 
         assertThat(calls).last().matches(call -> call.join().isRefused());
         assertThat(loggedAfter(before)).hasSizeLessThan(2);
+    }
+
+    @Test
+    void aFloodOfDeniedRequestsIsAuditedAtALimitedRateAndLeavesRecordsForATenant(@TempDir Path folder) {
+        addTenant(Limits.NONE);
+        GroveConfig config = new TestConfig().with(Settings.DATA, folder).build();
+        AuditLog log = new AuditLog(config, ensemble.time, never -> {}, never -> {});
+        AuditedRequests audit = new AuditedRequests(log, "m1", ensemble.oracle::state, ensemble.time);
+        Reply.Refusal denied = Reply.Refusal.of(RefusalReason.NO_AUTH, "denied");
+
+        for (int i = 0; i < 1_000; i++) {
+            audit.refused(Caller.ANONYMOUS, SessionId.NONE, Operation.GET, denied);
+        }
+        assertThat(log.lost()).isEqualTo(900);
+
+        for (int i = 0; i < 11; i++) {
+            audit.refused(OWNER, SessionId.NONE, Operation.GET, denied);
+        }
+        assertThat(log.lost()).isEqualTo(901);
     }
 
     @Test
