@@ -229,7 +229,8 @@ public final class SessionLane {
 
     private boolean ranFirst(MachineState current) {
         Step first = steps.peekFirst();
-        if (first instanceof ReadStep read && read.isReady) {
+        // A check may be ready before its write is added.
+        if (first instanceof ReadStep read && read.isReady && (!read.holdsWrites || steps.size() > 1)) {
             checks -= read.holdsWrites ? 1 : 0;
             doFirst(() -> read.body.accept(current));
             return true;

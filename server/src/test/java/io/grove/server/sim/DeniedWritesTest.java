@@ -328,6 +328,20 @@ class DeniedWritesTest {
         assertThat(client.replies).hasSizeGreaterThan(1_000);
     }
 
+    @Test
+    void anEnsembleWithoutClosedPathsDoesNotLimitRejections() {
+        tenants.apply(List.of(new AccessEdit.RemoveTenant("a"), new AccessEdit.RemoveTenant("b")));
+        Stream.of("/a", "/b", "/closed")
+                .forEach(path -> tenants.apply(List.of(new AccessEdit.SetMode(new ZnodePath(path), PathMode.OPEN))));
+
+        List<CompletableFuture<Answer>> calls =
+                Stream.generate(() -> unary(ANN, set("/locked"))).limit(1_000).toList();
+        ensemble.time.advance(2_000);
+
+        assertThat(calls).allMatch(CompletableFuture::isDone);
+        assertThat(calls).allMatch(call -> ((Reply.Refusal) call.join().reply()).reason() == RefusalReason.NO_AUTH);
+    }
+
     private RequestPipeline pipeline() {
         return ensemble.cores.get(0).pipeline();
     }

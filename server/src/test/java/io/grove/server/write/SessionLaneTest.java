@@ -50,6 +50,17 @@ class SessionLaneTest {
         assertThat(sent).containsExactly(List.of(1L), List.of(2L, 3L));
     }
 
+    @Test
+    void aCheckThatIsReadyAtOnceRunsAfterItsWriteIsAddedAndBeforeItIsSent() {
+        List<Integer> seen = new ArrayList<>();
+        lane.ready(lane.waitingCheck(root -> seen.addAll(List.of(lane.writes(), sent.size()))), MachineState.EMPTY);
+
+        write(1);
+
+        assertThat(seen).containsExactly(1, 0);
+        assertThat(sent).containsExactly(List.of(1L));
+    }
+
     /** Or another thread, which answers a later request at once since nothing waits, would overtake it. */
     @Test
     void isNotIdleUntilTheLastAnswerIsGiven() {
