@@ -38,7 +38,13 @@ final class TimelinePage implements Page {
                     Stream.of(Operation.values())
                             .filter(each -> each.isWrite() && each != Operation.COMMIT && each != Operation.SET_QUOTA)
                             .map(Operation::label),
-                    Stream.of("expire_znode", "expire_session", "close_session", "kill_session", "records_lost"))
+                    Stream.of(
+                            "expire_znode",
+                            "expire_session",
+                            "close_session",
+                            "kill_session",
+                            "records_lost",
+                            "records_thinned"))
             .toList();
 
     private final MemberCore core;

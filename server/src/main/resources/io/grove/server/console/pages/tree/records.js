@@ -12,7 +12,8 @@ const PAUSE_MS = 10_000;
 /** More than the pages of the largest audit files. */
 const ROUNDS_MAX = 300;
 
-export const LOST = "records_lost";
+/** The operations that stand for missing records. */
+export const GAPS = ["records_lost", "records_thinned"];
 
 /**
  * The audit records of the changes at and below a znode, of all members, newest first. Only those about the znode
@@ -95,7 +96,7 @@ export async function deletionOf(path, signal) {
     for (const record of await records.next()) {
       const isOwn = !!record.paths?.length;
       if (run && Number(run.first.timeMs) - Number(record.timeMs) > PAUSE_MS) return result();
-      if (record.operation === LOST) hasLost = true;
+      if (GAPS.includes(record.operation)) hasLost = true;
       else if (!run) {
         // Any other change proves that the znode existed after the deletions that are recorded.
         if (!isDeletion(record)) return undefined;

@@ -6,7 +6,7 @@ import { useStore } from "../../base/store.js";
 import { visible } from "../../base/text.js";
 import { Command, Loading, Moment, Notice, Problem } from "../../parts/small.js";
 import { whoOf } from "../audit.js";
-import { historyCommand, isBeyondHistory, isDeletion, LOST, Records } from "./records.js";
+import { historyCommand, isBeyondHistory, isDeletion, GAPS, Records } from "./records.js";
 
 /** @import { Member } from "../../base/protocol.js" */
 /** @import { AuditRecord } from "../audit.js" */
@@ -97,7 +97,7 @@ function Entries({ path, before, members }) {
 }
 
 /** What the ensemble does by itself, each member records. @param {AuditRecord} record */
-const keyOf = ({ zxid, operation, member }) => `${zxid} ${operation} ${operation === LOST ? member : ""}`;
+const keyOf = ({ zxid, operation, member }) => `${zxid} ${operation} ${GAPS.includes(operation) ? member : ""}`;
 
 /**
  * @param {string} path
@@ -117,7 +117,7 @@ function useSearch(path, before, wanted) {
       for (let round = 0; round < ROUNDS && isCurrent && search.records.hasMore && entries().length < wanted; round++) {
         setState({ isBusy: true });
         for (const record of await search.records.next())
-          if (record.paths?.length || record.operation === LOST) search.found.set(keyOf(record), record);
+          if (record.paths?.length || GAPS.includes(record.operation)) search.found.set(keyOf(record), record);
       }
     };
     run().then(
@@ -135,7 +135,7 @@ function useSearch(path, before, wanted) {
 function Entry({ path, record, members }) {
   const { timeMs, zxid = "0", operation, paths: [about = path] = [], member, detail = "" } = record;
   const moment = h(Moment, { at: timeMs });
-  if (operation === LOST)
+  if (GAPS.includes(operation))
     return h(
       "li",
       null,
