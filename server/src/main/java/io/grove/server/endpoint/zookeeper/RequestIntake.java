@@ -133,7 +133,6 @@ final class RequestIntake {
 
     /** Takes a request. */
     void take(byte[] frame) throws IOException {
-        stream.alive();
         InputArchive in = Records.in(frame);
         RequestHeader header = Records.read(in, new RequestHeader());
         OpCode opCode = OpCode.of(header.getType());

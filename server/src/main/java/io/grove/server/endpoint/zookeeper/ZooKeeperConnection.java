@@ -47,6 +47,9 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
 
     private static final int EARLY_BYTES_MAX = 1 << 20;
 
+    /** This much is read beyond the requests that there is room for, so that pings show that the client is alive. */
+    private static final int READ_AHEAD_BYTES = 64 << 10;
+
     /** Between two looks for room. */
     private static final long THROTTLED_MS = 20;
 
@@ -130,6 +133,7 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         frames.add(context.alloc(), (ByteBuf) message);
+        stream.alive();
         FollowUp.expect();
         try {
             readOn();
@@ -168,7 +172,8 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
         tryAgainIfThrottled();
         // Before there is a session something is read, though not taken, so that a client which goes is noticed.
         isHeldBack = !canRead() || frames.isWaitingForRoom();
-        channel.config().setAutoRead(!isHeldBack || (isAwaitingSession() && frames.size() < EARLY_BYTES_MAX));
+        int aheadBytes = isAwaitingSession() ? EARLY_BYTES_MAX : frames.isWaitingForRoom() ? 0 : READ_AHEAD_BYTES;
+        channel.config().setAutoRead(!isHeldBack || frames.size() < aheadBytes);
         channel.flush();
     }
 
@@ -329,6 +334,9 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
         } catch (RuntimeException | Error e) {
             Future<?> unused = channel.close(); // A frame may be lost.
             throw e;
+        }
+        if (requests.size() < unanswered && !channel.config().isAutoRead()) {
+            stream.alive(); // Its pings may be waiting behind a backlog, which has just become shorter.
         }
         unanswered = requests.size();
         tryAgainIfThrottled();
