@@ -49,6 +49,9 @@ public final class SessionExpirer {
 
     private final Map<SessionId, Lease> leases = new LinkedHashMap<>();
     private ReconnectStorm storm;
+    /** A member whose own session has expired counts as failed until then. */
+    private long memberLostUntilMs;
+
     private boolean isLeading;
     private long term;
     private long lastStepNanos;
@@ -100,6 +103,7 @@ public final class SessionExpirer {
     public synchronized void demote() {
         isLeading = false;
         leases.clear();
+        memberLostUntilMs = 0;
         storm = new ReconnectStorm(rushGraceMs);
     }
 
@@ -115,6 +119,7 @@ public final class SessionExpirer {
             if (lease == null || lease.ticksOverdue > 0) {
                 refused.add(id);
             } else {
+                lease.renewedMs = countedMs;
                 lease.deadlineMs = countedMs + lease.patienceMs;
             }
         }
@@ -137,7 +142,10 @@ public final class SessionExpirer {
             follow(applied.next().sessions().find(linger.sessionId()));
         } else if (applied.envelope().command() instanceof Command.CloseSession close
                 && applied.result() instanceof Result.Done) {
-            leases.remove(close.sessionId());
+            Lease ended = leases.remove(close.sessionId());
+            if (ended != null && ended.isOfMember) {
+                memberLostUntilMs = countedMs + rushGraceMs;
+            }
             storm.closed(close.sessionId());
         } else if (applied.isMove() && applied.next().move().isFinished()) {
             for (Session session : applied.next().sessions()) {
@@ -201,8 +209,8 @@ public final class SessionExpirer {
 
     private boolean isMemberSilent() {
         long limitMs = countedMs - Math.max(MEMBER_SILENCE_MS, 3 * tickMs);
-        return leases.values().stream()
-                .anyMatch(lease -> lease.isOfMember && lease.deadlineMs - lease.patienceMs < limitMs);
+        return countedMs < memberLostUntilMs
+                || leases.values().stream().anyMatch(lease -> lease.isOfMember && lease.renewedMs < limitMs);
     }
 
     /** Whether this member leads and delays expiry because of a reconnect storm. */
@@ -220,6 +228,7 @@ public final class SessionExpirer {
         final long patienceMs;
         final long attachEpoch;
         final boolean isOfMember;
+        long renewedMs;
         long deadlineMs;
         int ticksOverdue;
 
@@ -227,6 +236,7 @@ public final class SessionExpirer {
             patienceMs = session.patienceMs();
             attachEpoch = session.attachEpoch();
             isOfMember = session.isInternal();
+            renewedMs = nowMs;
             deadlineMs = nowMs + patienceMs;
         }
     }

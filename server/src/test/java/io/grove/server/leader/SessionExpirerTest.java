@@ -334,6 +334,37 @@ class SessionExpirerTest {
         assertThat(proposed).containsExactly(new Command.CloseSession(ended, Command.CloseReason.EXPIRED, 1));
     }
 
+    /** Clients with long timeouts notice a silent host only after its member's own sessions have expired. */
+    @Test
+    void aMemberCountsAsFailedForOneGraceAfterItsSessionHasExpired() {
+        List<SessionId> crowd = crowd(ReconnectStorm.SESSIONS_MIN);
+        SessionId member = openForMember();
+        expirer.promote(TERM, state.sessions(), 0);
+        apply(new Command.CloseSession(member, Command.CloseReason.EXPIRED, 1));
+
+        attach(crowd);
+        ticks(1);
+        assertThat(expirer.isDelaying()).isTrue();
+
+        ticks((int) (3 * RUSH_GRACE_MS / TICK_MS) + 100);
+        attach(crowd);
+        ticks(1);
+        assertThat(expirer.isDelaying()).isFalse();
+    }
+
+    @Test
+    void anOutageGraceDoesNotHideAFailedMember() {
+        List<SessionId> crowd = crowd(ReconnectStorm.SESSIONS_MIN);
+        openForMember();
+        expirer.promote(TERM, state.sessions(), 600_000);
+        ticks((int) (SessionExpirer.MEMBER_SILENCE_MS / TICK_MS) + 1);
+
+        attach(crowd);
+        ticks(1);
+
+        assertThat(expirer.isDelaying()).isTrue();
+    }
+
     /** A member stops reporting, while the sessions of clients stay alive. */
     private void loseAMember() {
         List<SessionId> clients = new ArrayList<>();
