@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What a flood leaves of a history that tenants share. Each snapshot interval of the flood fills one log file. */
 @Timeout(120)
 class HistoryThinningTest {
-    private static final long BYTES_MAX = 6 << 20;
+    private static final long BYTES_MAX = 9 << 20;
     private static final long HOUR_MS = 3_600_000;
     private static final List<String> TENANTS = List.of("noisy", "quiet", "a", "b", "c", "d");
 
@@ -138,7 +138,7 @@ class HistoryThinningTest {
             set("/" + tenant, 1);
             flood(3);
         }
-        List<Long> snapshots = flood(4);
+        List<Long> snapshots = flood(6);
 
         stopAndPrune(member.state);
 

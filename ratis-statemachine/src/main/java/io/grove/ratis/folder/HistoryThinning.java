@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * The most expensive interval loses its log, and its snapshot remains as a checkpoint.
  */
 final class HistoryThinning {
-    /** The newest intervals are not thinned while they fit into this fraction of the size limit. */
-    private static final int RECENT_FRACTION = 3;
+    /** The newest intervals are not thinned while they fit into this share of the size limit. */
+    private static final double RECENT_SHARE = 2.0 / 3;
 
     /** A checkpoint is unnecessary if its neighbors are closer to each other than this fraction of its age. */
     private static final int AGE_FRACTION = 4;
@@ -67,7 +67,7 @@ final class HistoryThinning {
             if (listing.connects(base, end.index())) {
                 bytes += logs.stream().mapToLong(HistoryFolder::size).sum();
                 newerBytes += logs.stream().anyMatch(log -> log.startsWith(folder)) ? bytes : 0;
-                cost = newerBytes <= allowedBytes / RECENT_FRACTION ? 0 : bytes * spans;
+                cost = newerBytes <= allowedBytes * RECENT_SHARE ? 0 : bytes * spans;
                 for (String writer : writers.getOrDefault(end.zxid(), Set.of())) {
                     cost = Math.min(cost, (double) bytesByWriter.merge(writer, bytes, Long::sum));
                 }
