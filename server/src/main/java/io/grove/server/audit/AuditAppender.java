@@ -160,7 +160,9 @@ final class AuditAppender implements AutoCloseable {
         try {
             if (!oldest.isEmpty() && files.folder().toFile().getUsableSpace() > limits.freeBytesMin() + fileBytes) {
                 long dropped = new AuditThinning(oldest, cutoffMs).write(temporary, thinned, fileBytes / 2);
-                LOG.info("event=audit_thinned file={} dropped={}", thinned, dropped);
+                if (dropped > 0) {
+                    LOG.info("event=audit_thinned file={} dropped={}", thinned, dropped);
+                }
             }
         } finally {
             // The size limit also holds if thinning fails.

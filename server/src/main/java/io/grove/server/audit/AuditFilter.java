@@ -58,13 +58,18 @@ public record AuditFilter(
         return !PLAIN.matcher(path).matches()
                 || line.contains(path)
                 || line.contains(DELETE_TREE)
-                || (!operations.isEmpty() && line.contains("\"operation\":\"records_"));
+                || line.contains("\"operation\":\"records_");
     }
 
     boolean matches(AuditRecord record) {
         return record.timeMs() >= sinceMs
                 && record.timeMs() < untilMs
-                && (operations.isEmpty() || operations.contains(record.operation()))
+                // Otherwise the older results would look complete.
+                && (record.operation().equals(AuditRecord.RECORDS_THINNED) || selects(record));
+    }
+
+    private boolean selects(AuditRecord record) {
+        return (operations.isEmpty() || operations.contains(record.operation()))
                 && !(isRefused && record.outcome().equals(AuditRecord.OK))
                 && (path.isEmpty()
                         // Missing records may have been about any path, so a path does not hide a requested notice.

@@ -192,7 +192,9 @@ public record ChangeRecords(String member) {
     private static String detail(MachineState before, Command command) {
         if (command instanceof Command.CloseSession close && close.reason() == Command.CloseReason.KILLED) {
             Session session = before.sessions().find(close.sessionId());
-            return "session " + close.sessionId() + (session == null ? "" : " of " + session.clientName());
+            return (close.isEviction() ? "evicted session " : "session ")
+                    + close.sessionId()
+                    + (session == null ? "" : " of " + session.clientName());
         }
         if (command instanceof Command.Linger linger) {
             return "kept for " + linger.lingerMs() + " ms";

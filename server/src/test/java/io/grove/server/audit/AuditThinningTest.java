@@ -137,9 +137,10 @@ class AuditThinningTest {
         assertThat(log.find(READER, query).join().records())
                 .extracting(AuditRecord::operation)
                 .containsExactly("records_thinned", "delete");
-        AuditFilter byPath = new AuditFilter("/shipping", 0, Long.MAX_VALUE, "", Set.of("records_thinned"), false);
+        AuditFilter byPath = new AuditFilter("/shipping", 0, Long.MAX_VALUE, "", Set.of("delete"), false);
         assertThat(log.find(READER, new AuditQuery(byPath, 10, "", "")).join().records())
-                .hasSize(1);
+                .extracting(AuditRecord::operation)
+                .containsExactly("records_thinned", "delete");
     }
 
     @Test
