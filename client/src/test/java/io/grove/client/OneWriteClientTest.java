@@ -11,6 +11,7 @@ import io.grove.client.fake.FakeGrpcMembers;
 import io.grove.client.internal.Connections;
 import io.grpc.TlsServerCredentials.ClientAuth;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -92,6 +93,8 @@ class OneWriteClientTest {
         MemberAddress address = MemberAddress.parse(members.addresses());
         try (client;
                 Socket member = new Socket(address.host(), address.port())) {
+            // Before the other thread can shut the input down, after which this call fails.
+            InputStream responses = member.getInputStream();
             new Thread(new FutureTask<>(() -> {
                         try {
                             return client.getInputStream().transferTo(member.getOutputStream());
@@ -101,7 +104,7 @@ class OneWriteClientTest {
                     }))
                     .start();
             byte[] bytes = new byte[1 << 16];
-            for (int size; (size = member.getInputStream().read(bytes)) > 0; ) {
+            for (int size; (size = responses.read(bytes)) > 0; ) {
                 if (new String(bytes, 0, size, ISO_8859_1).contains(until)) {
                     return true;
                 }
