@@ -5,6 +5,7 @@ import io.grove.access.AccessEdit;
 import io.grove.access.Duty;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
+import io.grove.command.ErrorCode;
 import io.grove.command.Result;
 import io.grove.tree.Caller;
 import io.grove.tree.Permission;
@@ -27,15 +28,49 @@ public record Denials(MachineState state, Access access) {
         // A stand-in cannot express the audit operations kill_session and reset_acl.
         boolean isKept =
                 command instanceof Command.CloseSession || caller.identities().contains(Caller.ACL_RESET);
-        // Only the leader limits the heap that the deletion of a tree takes.
-        isKept |= command instanceof Command.Multi multi
-                && multi.operations().stream()
-                        .anyMatch(part -> part instanceof Command.DeleteTree && !isLikely(state, caller, part));
         if (isKept || !isLikely(state, caller, command)) {
             return null;
         }
-        Applied trial = CoordinationMachine.apply(state, state.timeMs(), CommandEnvelope.ofEnsemble(caller, command));
+        // Only the leader limits the heap that the deletion of a tree takes, so a trial must not delete one.
+        if (command instanceof Command.Multi multi
+                && multi.operations().stream()
+                        .anyMatch(part -> part instanceof Command.DeleteTree && !isLikely(state, caller, part))) {
+            return failureOfGrant(state, caller, multi);
+        }
+        Applied trial = trial(state, caller, command);
         return trial.result() instanceof Result.Failure ? trial : null;
+    }
+
+    private static Applied trial(MachineState state, Caller caller, Command command) {
+        return CoordinationMachine.apply(state, state.timeMs(), CommandEnvelope.ofEnsemble(caller, command));
+    }
+
+    /** The failure of the first operation without a grant, which no earlier one can prevent; null if there is none. */
+    private static @Nullable Applied failureOfGrant(MachineState state, Caller caller, Command.Multi multi) {
+        Access access = state.accessOf(caller);
+        for (int i = 0; i < multi.operations().size(); i++) {
+            Command.Operation part = multi.operations().get(i);
+            if (Dispatch.denial(access, part) != null) {
+                Applied alone = trial(state, caller, new Command.Multi(List.of(part)));
+                Result failure = new Result.Failure(ErrorCode.NO_AUTH, part.target(), i);
+                return new Applied(state, alone.envelope().with(multi), 0, failure, List.of(), alone.explanation(), 0);
+            }
+        }
+        return null;
+    }
+
+    /** Whether the caller has a grant for every path that a command names. A quota needs a duty instead. */
+    public static boolean hasGrants(Access access, Command command) {
+        if (command instanceof Command.Multi multi) {
+            return multi.operations().stream().allMatch(part -> hasGrants(access, part));
+        }
+        return Dispatch.denial(access, command) == null
+                && !(command instanceof Command.SetQuota)
+                && !(command instanceof Command.Create create && pathOf(create) == null);
+    }
+
+    private static @Nullable ZnodePath pathOf(Command.Create create) {
+        return CreateHandler.validOrNull(create.mode().isSequential() ? create.path() + "0" : create.path());
     }
 
     private boolean allows(Command command) {
@@ -51,7 +86,8 @@ public record Denials(MachineState state, Access access) {
             case SET_DATA, ADD -> isListed(Permission.WRITE, path, 0);
             case SET_ACL -> isListed(Permission.ADMIN, path, 0);
             case DELETE, DELETE_TREE -> isListed(Permission.DELETE, path, 1);
-            case CHECK, CHECK_NOT_EXISTS, READ_STAT, READ_DATA, READ_CHILDREN -> isListed(Permission.READ, path, 0);
+            case CHECK_NOT_EXISTS, READ_STAT -> state.tree().find(path) == null || isListed(Permission.READ, path, 0);
+            case CHECK, READ_DATA, READ_CHILDREN -> isListed(Permission.READ, path, 0);
             case SET_QUOTA -> access.quotaDenial(path, state.tree()) == null;
             case CHANGE_ACCESS -> {
                 List<AccessEdit> edits = ((Command.ChangeAccess) command).edits();
@@ -70,7 +106,7 @@ public record Denials(MachineState state, Access access) {
 
     /** A malformed path is treated as denied, because the apply checks no grant for it. */
     private boolean allowsCreate(Command.Create create) {
-        ZnodePath path = CreateHandler.validOrNull(create.mode().isSequential() ? create.path() + "0" : create.path());
+        ZnodePath path = pathOf(create);
         return path != null
                 && isListed(Permission.CREATE, path, 1)
                 && (create.ifExists() != Command.IfExists.SET_DATA || isListed(Permission.WRITE, path, 0));

@@ -33,7 +33,7 @@ public record TenantCopy(MachineState state, Tenant tenant) {
      * Takes a tenant from a state, in time proportional to the size of the tenant.
      *
      * @param omissions receives a sentence for each role and user that is left out
-     * @throws IllegalArgumentException if there is no such tenant, or if it has left and its sessions have not ended
+     * @throws IllegalArgumentException if there is no such tenant, or if it has left and still has ephemerals
      */
     public static TenantCopy of(MachineState whole, String name, Consumer<String> omissions) {
         Tenant tenant = whole.access().tenants().get(name);
@@ -41,7 +41,8 @@ public record TenantCopy(MachineState state, Tenant tenant) {
             throw new IllegalArgumentException("there is no tenant " + name);
         }
         if (tenant.moveState().phase() == MoveState.Phase.LEFT
-                && !sessionsOf(whole, tenant).isEmpty()) {
+                && whole.sessions().ephemeralOwners().stream()
+                        .anyMatch(owner -> hasEphemeralIn(whole.sessions(), owner, tenant))) {
             throw new IllegalArgumentException(
                     "the tenant " + name + " still has sessions: repeat `grove tenant freeze`");
         }

@@ -28,10 +28,16 @@ final class SnapshotSchedule {
     private volatile boolean hasFailed;
 
     SnapshotSchedule(RatisSettings settings) {
-        this.settings = settings.storage().snapshots();
-        int members = settings.members().size();
-        int place = settings.members().indexOf(settings.selfMember());
-        this.phaseEntries = this.settings.everyEntries() / members * place;
+        this(
+                settings.storage().snapshots(),
+                settings.members().indexOf(settings.selfMember()),
+                settings.members().size());
+    }
+
+    /** For the member at this place in the member list, from 0. */
+    SnapshotSchedule(RatisSettings.Snapshots settings, int place, int members) {
+        this.settings = settings;
+        this.phaseEntries = settings.everyEntries() / members * place;
         this.limitShare = 1 - place / (4.0 * members);
         this.idleTrigger = new IdleSnapshotTrigger(place);
     }
@@ -68,7 +74,7 @@ final class SnapshotSchedule {
         long times = 1 + stateBytes / STATE_BYTES_PER_LIMIT;
         return idleTrigger.isSnapshotDue(Timestamp.currentTimeNanos(), bytesSinceCapture.get(), znodeCount)
                 || turn(appliedIndex / times) > turn(latest / times)
-                || bytesSinceCapture.get() / times >= settings.everyBytes() * limitShare
+                || bytesSinceCapture.get() >= limitShare * settings.everyBytes() * times
                 || (appliedIndex > latest && lastAttempt.elapsedTimeMs() >= settings.everyMs() * limitShare);
     }
 

@@ -35,16 +35,13 @@ class SnapshotScheduleTest {
     @Test
     void membersWithTheSameLargeEntriesDoNotSnapshotTogether() {
         List<Integer> firstMebibytes = new ArrayList<>();
-        try (TestGroup group = new TestGroup(folder, 3)) {
-            group.snapshots = RatisSettings.Snapshots.DEFAULT;
-            for (String id : List.of("n1", "n2", "n3")) {
-                SnapshotSchedule schedule = new SnapshotSchedule(group.settings(id, true));
-                int mebibytes = 0;
-                for (; !schedule.isDue(0, mebibytes, 0, 0); mebibytes++) {
-                    schedule.applied(1 << 20);
-                }
-                firstMebibytes.add(mebibytes);
+        for (int place = 0; place < 3; place++) {
+            SnapshotSchedule schedule = new SnapshotSchedule(RatisSettings.Snapshots.DEFAULT, place, 3);
+            int mebibytes = 0;
+            for (; !schedule.isDue(0, mebibytes, 0, 0); mebibytes++) {
+                schedule.applied(1 << 20);
             }
+            firstMebibytes.add(mebibytes);
         }
 
         assertThat(firstMebibytes).containsExactly(256, 235, 214);

@@ -29,6 +29,7 @@ final class ClientEndpoints implements AutoCloseable {
     ClientEndpoints(EndpointServices services, PeerCalls peers, @Nullable EndpointTls tls) {
         config = services.config();
         NetworkBuffers buffers = NetworkBuffers.of(config, services.ticker(), services.meters());
+        services.core().pipeline().followFreeConnections(buffers.connections()::free);
         grpc = new GrpcEndpoint(services, buffers, ServerVersion.read(), tls);
         zookeeper = new ZooKeeperEndpoint(services, buffers, tls);
         zookeeperPorts = new PortsAfterMove(services);

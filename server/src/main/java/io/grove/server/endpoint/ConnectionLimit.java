@@ -58,6 +58,11 @@ public final class ConnectionLimit extends ChannelInboundHandlerAdapter {
         }
     }
 
+    /** The number of connections that can still be accepted. */
+    public synchronized long free() {
+        return free;
+    }
+
     private synchronized boolean enter(Object address) {
         if (countByAddress.getOrDefault(address, 0) >= TIMES_FREE_MAX * free) {
             return false;

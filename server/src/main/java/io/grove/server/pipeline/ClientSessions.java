@@ -16,7 +16,6 @@ import io.grove.server.write.InternalSession;
 import io.grove.tree.Caller;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** Opens and closes the sessions of clients: the rules for their parameters, their slots, and the commands. */
@@ -37,8 +36,8 @@ final class ClientSessions {
         this.internal = internal;
         this.secrets = ports.secrets();
         this.config = config;
-        this.slots = new SessionSlots(new SessionEviction(
-                state, registry, internal, ports.scheduler(), config.get(Settings.SESSIONS_MAX), new AtomicInteger()));
+        int max = config.get(Settings.SESSIONS_MAX);
+        this.slots = new SessionSlots(max, new SessionEviction(state, registry, internal, ports.scheduler(), max));
     }
 
     SessionSlots slots() {

@@ -135,14 +135,18 @@ public final class RequestPipeline {
                 throttle, new TenantSessions(state, writes.internal(), throttle, config.get(Settings.SESSIONS_MAX)));
         watchStreams = new WatchStreams(
                 new WatchLimits(state, throttle, config.get(Settings.WATCHES_BYTES_MAX)), reads.gate(), config);
-        unaryCalls = new UnaryCalls(
-                state, rules, admission, writes, reads, sessions, heartbeats, throttle, ports.scheduler());
+        unaryCalls = new UnaryCalls(state, admission, writes, reads, sessions, heartbeats, throttle, ports.scheduler());
         tenantCalls = new TenantCalls(state, tenants, unaryCalls);
     }
 
     /** Sets the source of the largest request for which the logs of all other members have room. */
     public void followRequestLimit(LongSupplier smallestOfOthers) {
         rules.others().follow(smallestOfOthers);
+    }
+
+    /** Sets the source of the number of connections that this member can still accept. */
+    public void followFreeConnections(LongSupplier free) {
+        sessions.slots().eviction().followFreeConnections(free);
     }
 
     Credentials credentials() {
@@ -286,13 +290,20 @@ public final class RequestPipeline {
                 ? tenantCalls.refusalOfPolicyChange(caller, change.edits())
                 : heartbeats.contact().ifCurrent(refusal);
         return refusal == null
-                ? unaryCalls.atFeatureLevel(change, "the access policy", new UnaryCalls.Client(caller), timeoutMs)
+                ? atFeatureLevel(change, "the access policy", caller, timeoutMs)
                 : CompletableFuture.completedFuture(Answer.at(state.current().zxid(), refusal));
     }
 
     /** Applies a step of a move; answers {@link Reply.Written}. Completes as above. */
     public CompletableFuture<Answer> move(Command step, Caller caller, long timeoutMs) {
-        return unaryCalls.atFeatureLevel(step, "a move", new UnaryCalls.Client(caller), timeoutMs);
+        return atFeatureLevel(step, "a move", caller, timeoutMs);
+    }
+
+    private CompletableFuture<Answer> atFeatureLevel(Command change, String what, Caller caller, long timeoutMs) {
+        Reply.Refusal refusal = rules.checkSize(change);
+        return refusal == null
+                ? unaryCalls.atFeatureLevel(change, what, new UnaryCalls.Client(caller), timeoutMs)
+                : CompletableFuture.completedFuture(Answer.at(state.current().zxid(), refusal));
     }
 
     /** Processes a heartbeat: answers {@link Reply.KeptAlive} when a leader has confirmed it. Completes as above. */

@@ -14,33 +14,57 @@ import io.grove.tree.SessionId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
 /**
- * Ends {@link SessionTable#isEvictable evictable} sessions when they outnumber the free slots of an ensemble with
- * tenants. Rejecting new sessions would lock out every team, because each session starts without a tenant. Thread-safe.
- *
- * @param pending the scheduled scan, or else the number of evictions that are not applied yet
+ * Ends {@link SessionTable#isEvictable evictable} sessions before they fill an ensemble with tenants, or this member's
+ * connections. Rejecting new sessions would lock out every team, because each session starts without a tenant.
+ * Thread-safe.
  */
-record SessionEviction(
-        LocalState state,
-        SessionRegistry registry,
-        InternalSession internal,
-        Scheduler scheduler,
-        int sessionsMax,
-        AtomicInteger pending) {
+final class SessionEviction {
     /** Administrators may open this many sessions beyond the limit, so as many are allowed in a full ensemble. */
     static final int ADMINISTRATOR_SLOTS = 16;
 
     /** A scan waits 1 ms for this many sessions, so that scans take only a small part of a thread's time. */
     private static final int SESSIONS_PER_MS = 200;
 
-    /** Schedules a scan if more than half of the slots are taken. */
+    private final LocalState state;
+    private final SessionRegistry registry;
+    private final InternalSession internal;
+    private final Scheduler scheduler;
+    private final int sessionsMax;
+
+    /** The scheduled scan, or else the number of evictions that are not applied yet. */
+    private final AtomicInteger pending = new AtomicInteger();
+
+    private volatile LongSupplier freeConnections = () -> Long.MAX_VALUE;
+
+    SessionEviction(
+            LocalState state,
+            SessionRegistry registry,
+            InternalSession internal,
+            Scheduler scheduler,
+            int sessionsMax) {
+        this.state = state;
+        this.registry = registry;
+        this.internal = internal;
+        this.scheduler = scheduler;
+        this.sessionsMax = sessionsMax;
+    }
+
+    void followFreeConnections(LongSupplier free) {
+        freeConnections = free;
+    }
+
+    /** Schedules a scan if sessions take more than half of the slots, or of this member's connections. */
     void check() {
         MachineState current = state.current();
         int count = current.sessions().clientCount();
-        if (count > sessionsMax / 2 && !current.access().tenants().isEmpty() && pending.compareAndSet(0, 1)) {
+        if (!current.access().tenants().isEmpty()
+                && (count > sessionsMax / 2 || registry.count() > freeConnections.getAsLong())
+                && pending.compareAndSet(0, 1)) {
             scheduler.schedule(this::evict, count / SESSIONS_PER_MS);
         }
     }
@@ -59,25 +83,44 @@ record SessionEviction(
         }
     }
 
+    /** Only a client's own member knows about it. A member that knows less starts later, so that others act first. */
     private List<SessionId> victims(SessionTable sessions) {
         List<SessionId> evictable = StreamSupport.stream(sessions.spliterator(), false)
                 .filter(session -> !session.isInternal() && sessions.isEvictable(session))
                 .map(Session::id)
                 .toList();
-        int allowed = Math.max(sessionsMax - sessions.clientCount(), Math.min(ADMINISTRATOR_SLOTS, sessionsMax / 8));
-        // A user with over half of one member's share is the likely cause; each member has two internal sessions.
-        // Only a client's own member knows its user. Other members must choose blindly, so they start later.
-        int large = evictable.size() / Math.max(2, sessions.size() - sessions.clientCount());
-        List<SessionId> group = registry.connectionsOf(evictable).stream()
+        long free = Math.max(sessionsMax - sessions.clientCount(), Math.min(ADMINISTRATOR_SLOTS, sessionsMax / 8));
+        List<SessionConnection> connected = registry.connectionsOf(evictable);
+        List<SessionId> overLimit = idsOf(
+                connected.stream().filter(SessionConnection::isOverTenantLimit).toList());
+        List<SessionId> victims =
+                middleOf(overLimit, Math.max(evictable.size() - free, overLimit.size() - freeConnections.getAsLong()));
+        if (victims.isEmpty()) {
+            // A user with over half of one member's share is the likely cause; each member has two internal sessions.
+            int large = evictable.size() / Math.max(2, sessions.size() - sessions.clientCount());
+            victims = middleOf(ofLargestUser(connected, large), evictable.size() - 2 * free);
+        }
+        return victims.isEmpty() ? middleOf(evictable, evictable.size() - 3 * free) : victims;
+    }
+
+    private static List<SessionId> ofLargestUser(List<SessionConnection> connections, int moreThan) {
+        return connections.stream()
                 .collect(Collectors.groupingBy(connection -> connection.owner().user()))
                 .values()
                 .stream()
-                .filter(ofUser -> ofUser.size() > Math.max(1, large))
+                .filter(ofUser -> ofUser.size() > moreThan)
                 .max(Comparator.comparingInt(List::size))
-                .map(ofUser -> ofUser.stream().map(SessionConnection::sessionId).toList())
-                .orElse(evictable.size() > 2 * allowed ? evictable : List.of());
-        // The oldest sessions predate the leak, and the newest may be about to authenticate and join a tenant.
-        int count = Math.min(group.size(), Math.max(0, evictable.size() - allowed + 1)) / 2;
+                .map(SessionEviction::idsOf)
+                .orElse(List.of());
+    }
+
+    private static List<SessionId> idsOf(List<SessionConnection> connections) {
+        return connections.stream().map(SessionConnection::sessionId).toList();
+    }
+
+    /** Half of an excess. The oldest sessions predate the leak, and the newest may be about to join a tenant. */
+    private static List<SessionId> middleOf(List<SessionId> group, long excess) {
+        int count = (int) Math.min(group.size(), Math.max(0, excess + 1)) / 2;
         return group.subList((group.size() - count) / 2, (group.size() + count) / 2);
     }
 }

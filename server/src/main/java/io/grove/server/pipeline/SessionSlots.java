@@ -30,9 +30,13 @@ final class SessionSlots implements AppliedObserver {
     private final Map<SessionId, Owner> owners = new HashMap<>();
     private final Map<Object, Owner> openings = new HashMap<>();
 
-    SessionSlots(SessionEviction eviction) {
-        this.sessionsMax = eviction.sessionsMax();
+    SessionSlots(int sessionsMax, SessionEviction eviction) {
+        this.sessionsMax = sessionsMax;
         this.eviction = eviction;
+    }
+
+    SessionEviction eviction() {
+        return eviction;
     }
 
     /**

@@ -41,6 +41,11 @@ final class StreamRequests {
     /** Whether the session was attached again, and its client has so far only resumed its watches. */
     private boolean isResuming;
 
+    /** A write that found no room is submitted again and again, and is billed only once. */
+    private @Nullable Unaccepted unaccepted;
+
+    private record Unaccepted(CheckedRequest write, Bill bill) {}
+
     StreamRequests(
             LocalState state,
             SessionConnection connection,
@@ -89,17 +94,28 @@ final class StreamRequests {
         isResuming &= request instanceof Request.AddWatch add
                 ? add.fromZxid().isPresent()
                 : request.target().isEmpty() && !isWrite;
-        Bill bill = isResuming && request instanceof Request.AddWatch add
-                ? tenant.billOfResumed(add.watch())
-                : tenant.bill(isWrite && refusal != null ? StreamWrites.REFUSED : request);
+        Bill bill = bill(checked, isWrite && refusal != null ? StreamWrites.REFUSED : request);
         Reply.Refusal noPlace = refusal == null ? tenant.join(request, bill) : null;
         if (noPlace != null && !connection.kind().repeatsRequests()) {
             return noPlace;
         }
         Reply.Refusal actual = noPlace == null ? refusal : noPlace;
-        return isWrite
-                ? state.computeLocked(() -> writes.write(xid, writeNumber, checked, bill, actual, order))
-                : submitOther(xid, checked, bill, actual);
+        if (!isWrite) {
+            return submitOther(xid, checked, bill, actual);
+        }
+        Reply.Refusal noRoom = state.computeLocked(() -> writes.write(xid, writeNumber, checked, bill, actual, order));
+        unaccepted = noRoom == null ? null : new Unaccepted(checked, bill);
+        return noRoom;
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private Bill bill(CheckedRequest checked, Request billed) {
+        if (unaccepted != null && unaccepted.write() == checked) {
+            return unaccepted.bill();
+        }
+        return isResuming && billed instanceof Request.AddWatch add
+                ? tenant.billOfResumed(add.watch())
+                : tenant.bill(billed);
     }
 
     private Reply.@Nullable Refusal submitOther(

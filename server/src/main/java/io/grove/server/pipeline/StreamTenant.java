@@ -33,11 +33,11 @@ final class StreamTenant {
     /** The session keeps its tenant while the policy has this version, unless it joins one; -1 while it does. */
     private volatile long settledVersion = -1;
 
-    private volatile boolean hasWaitedForSlot;
     private volatile Home home = new Home(-1, Caller.ANONYMOUS, null);
 
     /** The caller's home tenant at a policy version, cached because every read without a tenant needs it. */
-    private record Home(long version, Caller caller, @Nullable Tenant tenant) {}
+    private record Home(
+            long version, Caller caller, @Nullable Tenant tenant) {}
 
     /** A request that has to wait. */
     final class Wait {
@@ -120,8 +120,8 @@ final class StreamTenant {
         if (refusal == null) {
             settledVersion = -1;
             follow();
-        } else if (connection.kind().repeatsRequests() || !hasWaitedForSlot) {
-            hasWaitedForSlot = true; // A ZooKeeper client's request is retried many times, and counted once.
+        } else if (connection.kind().repeatsRequests() || !connection.isOverTenantLimit()) {
+            connection.overTenantLimit(); // A ZooKeeper client's request is retried many times, and counted once.
             tenants.throttle().countRefusal(tenant);
         }
         return refusal;

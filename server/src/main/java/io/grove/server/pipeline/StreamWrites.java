@@ -127,7 +127,7 @@ final class StreamWrites {
                 : RequestRules.owned(write.command(), connection.sessionId());
         Caller caller = state.current().access().withoutUnnamedGroups(connection.caller());
         // A write that was applied before it was resent gets its recorded result.
-        if (bill.kind() == Bill.Kind.DENIED && refusal == null && writeNumber > lastWriteNumber) {
+        if (bill.needsTrial() && refusal == null && writeNumber > lastWriteNumber) {
             order.check(root -> {
                 Applied trial = outcome.refusal == null ? Denials.failedTrial(root, caller, sent) : null;
                 if (trial != null) {

@@ -54,7 +54,6 @@ final class UnaryCalls {
     private static final long KEEP_ALIVE_WAIT_MS = 1_000;
 
     private final LocalState state;
-    private final RequestRules rules;
     private final AdmissionController admission;
     private final WritePath writes;
     private final ReadPath reads;
@@ -76,7 +75,6 @@ final class UnaryCalls {
 
     UnaryCalls(
             LocalState state,
-            RequestRules rules,
             AdmissionController admission,
             WritePath writes,
             ReadPath reads,
@@ -85,7 +83,6 @@ final class UnaryCalls {
             Throttle throttle,
             Scheduler scheduler) {
         this.state = state;
-        this.rules = rules;
         this.admission = admission;
         this.writes = writes;
         this.reads = reads;
@@ -232,10 +229,6 @@ final class UnaryCalls {
 
     /** Members of earlier versions cannot read these commands, so they must not reach the log before their level. */
     CompletableFuture<Answer> atFeatureLevel(Command change, String what, Client client, long timeoutMs) {
-        Reply.Refusal refusal = rules.checkSize(change);
-        if (refusal != null) {
-            return answered(refusal);
-        }
         int level = Dispatch.feature(change).level();
         return afterCheck(
                 ordinary(client, change.encodedBytesMax()),
@@ -315,7 +308,8 @@ final class UnaryCalls {
                     : send(session, client, StandIn.after(trial), timeoutMs, applied -> Reply.of(trial));
         };
         long bytes = command.encodedBytesMax();
-        Bill bill = Billing.of(state.current(), client.caller(), "", new Request.Write(command, null));
+        Bill whole = Billing.of(state.current(), client.caller(), "", new Request.Write(command, null));
+        Bill bill = whole.kind() == Bill.Kind.DENIED ? whole : Bill.NONE; // TenantCalls has charged any other.
         CompletableFuture<Answer> future =
                 inTurn(bill, client, bytes, () -> afterCheck(ordinary(client, bytes), timeoutMs, root -> null, tried));
         giveUpAfter(timeoutMs, future, UnaryCalls::outcomeUnknown);

@@ -343,7 +343,10 @@ public sealed interface Reply {
         }
 
         private static Refusal of(Result.Failure logged, Explanation explanation, int operations, String target) {
-            StandIn standIn = StandIn.at(logged.path());
+            // A client's own malformed path may look like that of a stand-in.
+            boolean isOwn = logged.failedOperation() >= 0
+                    || (!target.isEmpty() && logged.path().startsWith(target));
+            StandIn standIn = isOwn ? null : StandIn.at(logged.path());
             Result.Failure failure = standIn == null ? logged : standIn.failure();
             Explanation full = StateFull.explanationOf(failure);
             if (full != null) {

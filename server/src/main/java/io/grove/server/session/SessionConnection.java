@@ -36,6 +36,7 @@ public final class SessionConnection implements WatchSink, Renewal {
     private volatile boolean isReleased;
     private volatile boolean hasEventsInSilence;
     private volatile boolean isLongSilent;
+    private volatile boolean isOverTenantLimit;
     private @Nullable Long silentSinceNanos;
     private final AtomicInteger heartbeats = new AtomicInteger();
     /** Guarded by the state lock. */
@@ -106,6 +107,15 @@ public final class SessionConnection implements WatchSink, Renewal {
     @Override
     public Owner owner() {
         return owner;
+    }
+
+    /** Records that a tenant at its session limit has rejected this session. */
+    public void overTenantLimit() {
+        isOverTenantLimit = true;
+    }
+
+    public boolean isOverTenantLimit() {
+        return isOverTenantLimit;
     }
 
     public ClientKind kind() {

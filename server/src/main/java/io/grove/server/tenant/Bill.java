@@ -9,8 +9,9 @@ import java.util.List;
  *
  * @param charges one for each tenant, in the order in which the request names them
  * @param kind how the request is limited
+ * @param needsTrial whether it is a write that seems to lack a permission
  */
-public record Bill(List<Charge> charges, Kind kind) {
+public record Bill(List<Charge> charges, Kind kind, boolean needsTrial) {
     /** The bill of a request that concerns no tenant. */
     public static final Bill NONE = new Bill(List.of(), Kind.READ);
 
@@ -31,7 +32,7 @@ public record Bill(List<Charge> charges, Kind kind) {
         READ,
         /** It counts at this member and in the ensemble. */
         WRITE,
-        /** A write that seems to lack a permission. It waits only for its first charge, and needs a trial. */
+        /** Like a write, but its sender pays, and it waits only for its first charge. */
         DENIED,
         /** It counts as a write, but never waits and is never refused: a deletion, or a watch that resumes. */
         FREE
@@ -40,6 +41,11 @@ public record Bill(List<Charge> charges, Kind kind) {
     /** Copies the list. */
     public Bill {
         charges = List.copyOf(charges);
+    }
+
+    /** The bill of a request that needs no trial. */
+    public Bill(List<Charge> charges, Kind kind) {
+        this(charges, kind, false);
     }
 
     /** The name of the first tenant; empty if there is none. */

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Computes the bill of one request. Each of its parts is charged to the tenant whose subtree it touches with a grant.
  * A read without a grant, wherever it is, and a request without a path, is charged to the tenant of the session, if
- * there is one. A write without permission is charged to its sender as a whole.
+ * there is one. A write without a grant is charged to its sender as a whole.
  */
 public final class Billing {
     /** This many bytes that are read count as one more request. */
@@ -70,7 +70,7 @@ public final class Billing {
      */
     public static Bill of(MachineState state, Caller caller, String ownTenant, Request request) {
         if (request instanceof Request.Write write && Denials.isLikely(state, caller, write.command())) {
-            return new Billing(state, caller, ownTenant).ofDenied(write.command());
+            return new Billing(state, caller, ownTenant).ofLikelyDenied(write.command());
         }
         if (state.access().tenants().isEmpty()) {
             return Bill.NONE;
@@ -98,6 +98,15 @@ public final class Billing {
         return applied.result() instanceof Result.Failure && Denials.isLikely(applied.next(), caller, command)
                 ? Bill.NONE
                 : new Billing(applied.next(), caller, "").ofWrite(command);
+    }
+
+    /** With all grants, the write may pass its trial, so it is charged as usual. */
+    private Bill ofLikelyDenied(Command command) {
+        List<Bill.Charge> usual =
+                Denials.hasGrants(access(), command) ? ofWrite(command).charges() : List.of();
+        return usual.isEmpty()
+                ? new Bill(ofDenied(command).charges(), Bill.Kind.DENIED, true)
+                : new Bill(usual, Bill.Kind.WRITE, true);
     }
 
     /** The home tenant pays, but never delays the sender: any tenant's owner can bind the sender to a role. */
@@ -212,7 +221,7 @@ public final class Billing {
 
     private Bill bill(Bill.Kind kind) {
         if (first == null) {
-            return kind == Bill.Kind.DENIED ? new Bill(List.of(), kind) : Bill.NONE;
+            return Bill.NONE;
         }
         return new Bill(
                 others == null

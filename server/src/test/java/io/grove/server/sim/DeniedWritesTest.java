@@ -18,6 +18,7 @@ import io.grove.command.Result;
 import io.grove.command.TenantStep;
 import io.grove.machine.Applied;
 import io.grove.machine.CoordinationMachine;
+import io.grove.machine.Denials;
 import io.grove.machine.MachineState;
 import io.grove.machine.StandIn;
 import io.grove.server.audit.AuditRecord;
@@ -111,6 +112,7 @@ class DeniedWritesTest {
                 new Command.SetAcl(new ZnodePath("/locked"), named, OptionalLong.empty()),
                 new Command.SetQuota(new ZnodePath("/b"), Quota.NONE),
                 new Command.Multi(many),
+                new Command.Multi(List.of(new Command.DeleteTree(new ZnodePath("/open"), Expected.ANY, 9), set("/b"))),
                 new Command.Multi(List.of(set("/a"), new Command.Delete(new ZnodePath("/b"), Expected.ANY))));
     }
 
@@ -316,6 +318,45 @@ class DeniedWritesTest {
 
         assertThat(List.of(client.ask(set("/b")), await(unary(reader, set("/b")))))
                 .allMatch(reply -> ((Reply.Refusal) reply).reason() == RefusalReason.NO_AUTH);
+    }
+
+    /** The commit seems to be denied by the ACL of the znode that it replaces. */
+    @Test
+    void aWriteThatPassesItsTrialCountsAgainstItsTenant() {
+        limit("a", ANN, new Limits(0, 0, 0, 0, 2, 2));
+        await(unary(Caller.ENSEMBLE, create("/a/x", Acl.WORLD_READ, Command.CreateParents.NO)));
+        Command.Operation delete = new Command.Delete(new ZnodePath("/a/x"), Expected.ANY);
+        Command commit = new Command.Multi(List.of(delete, create("/a/x", Acl.WORLD_READ, Command.CreateParents.NO)));
+        Client client = new Client(0, ANN, ClientKind.ZOOKEEPER, null);
+
+        List<CompletableFuture<Answer>> calls =
+                Stream.generate(() -> unary(ANN, commit)).limit(20).toList();
+        client.repeat(commit, 1);
+        ensemble.time.advance(4_000);
+
+        assertThat(calls).filteredOn(call -> !call.join().isRefused()).hasSizeLessThan(5);
+        assertThat(client.replies).hasSizeBetween(1, 6).allMatch(Reply.Written.class::isInstance);
+        assertThat(ensemble.oracle.state().sessions().tenantOf(client.credential.sessionId()))
+                .isEqualTo("a");
+    }
+
+    @Test
+    void aCheckForAMissingZnodeNeedsNoPermissionOfItsParent() {
+        Command check = new Command.Multi(List.of(new Command.CheckNotExists(new ZnodePath("/secret/stop"))));
+        Acl adminOnly = new Acl(List.of(new AclEntry(Identity.ANYONE, Permission.ADMIN.bit())));
+        await(unary(Caller.ENSEMBLE, create("/secret", adminOnly, Command.CreateParents.NO)));
+
+        assertThat(Denials.isLikely(ensemble.oracle.state(), ANN, check)).isFalse();
+    }
+
+    @Test
+    void aPathThatLooksLikeAStandInIsOnlyMalformed() {
+        Command.Operation forged = new Command.Create(
+                "rejected,Delete,SESSION_EXPIRED,99,x,y", null, CreateMode.PERSISTENT, SessionId.NONE);
+        Client client = new Client(0, ANN, ClientKind.ZOOKEEPER, null);
+
+        assertThat(List.of(client.ask(forged), client.ask(new Command.Multi(List.of(forged)))))
+                .allMatch(reply -> ((Reply.Refusal) reply).reason() == RefusalReason.BAD_ARGUMENTS);
     }
 
     @Test

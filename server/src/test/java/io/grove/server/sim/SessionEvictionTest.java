@@ -89,7 +89,38 @@ class SessionEvictionTest {
         }
 
         assertThat(others).noneMatch(stream -> stream.outbox().isEnded());
-        assertThat(sessions().clientCount()).isBetween(SESSIONS_MAX * 2 / 5, SESSIONS_MAX * 11 / 20);
+        assertThat(sessions().clientCount()).isBetween(SESSIONS_MAX / 2, SESSIONS_MAX * 7 / 10);
+    }
+
+    /** Opens sessions that ask for a slot in Ben's tenant, which has one. */
+    private List<SessionStream> leak(int count) {
+        tenants.apply(SimTenants.edits("b", BEN, new Limits(0, 0, 1, 0, 0, 0)));
+        List<SessionStream> streams = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            SessionStream stream = open(i, BEN);
+            ensemble.time.advance(30);
+            stream.submit(1, 1, lock("/b/" + i));
+            streams.add(stream);
+        }
+        ensemble.time.advance(200);
+        return streams;
+    }
+
+    @Test
+    void sessionsBeyondATenantsLimitAreEvictedBeforeThoseOfALargerUser() {
+        List<SessionStream> readers = open(ANN, SESSIONS_MAX * 2 / 5);
+
+        assertThat(leak(SESSIONS_MAX / 4)).anyMatch(stream -> stream.outbox().isEnded());
+        assertThat(readers).noneMatch(stream -> stream.outbox().isEnded());
+    }
+
+    @Test
+    void theyAreAlsoEvictedWhenTheirMemberRunsOutOfConnections() {
+        List<SessionStream> readers = open(ANN, 30);
+        ensemble.cores.forEach(core -> core.pipeline().followFreeConnections(() -> 2));
+
+        assertThat(leak(30)).filteredOn(stream -> !stream.outbox().isEnded()).hasSizeLessThan(16);
+        assertThat(readers).noneMatch(stream -> stream.outbox().isEnded());
     }
 
     @Test
@@ -102,7 +133,7 @@ class SessionEvictionTest {
             ensemble.time.advance(500);
         }
 
-        for (int round = 0; round < 10; round++) {
+        for (int round = 0; round < 9; round++) {
             List<SessionStream> streams = open(BEN, SESSIONS_MAX / 20);
             for (int i = 0; i < streams.size(); i++) {
                 assertThat(streams.get(i).submit(1, 1, lock("/b/" + round + "-" + i)))
@@ -111,12 +142,12 @@ class SessionEvictionTest {
         }
 
         ensemble.time.advance(200);
-        assertThat(sessions().countOf("b")).isEqualTo(SESSIONS_MAX / 2);
+        assertThat(sessions().countOf("b")).isEqualTo(9 * (SESSIONS_MAX / 20));
     }
 
     @Test
     void aSessionThatTakesALockWhileItIsEvictedSurvives() {
-        List<SessionStream> streams = open(ANN, SESSIONS_MAX * 3 / 5);
+        List<SessionStream> streams = open(ANN, SESSIONS_MAX * 4 / 5);
         addTenant();
 
         // The member chooses its victims before any of these writes is applied.

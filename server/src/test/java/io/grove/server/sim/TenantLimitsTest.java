@@ -6,23 +6,21 @@ import io.grove.access.AccessEdit;
 import io.grove.access.PathMode;
 import io.grove.access.Tenant.Limits;
 import io.grove.command.Command;
+import io.grove.command.CommandEnvelope;
 import io.grove.command.Expected;
+import io.grove.command.TenantStep;
+import io.grove.machine.CoordinationMachine;
 import io.grove.machine.MachineState;
 import io.grove.machine.TenantCopy;
 import io.grove.server.pipeline.RequestPipeline;
-import io.grove.server.pipeline.SessionStream;
 import io.grove.server.request.Answer;
 import io.grove.server.request.ClientKind;
 import io.grove.server.request.Consistency;
-import io.grove.server.request.Credential;
-import io.grove.server.request.OpenSessionParams;
 import io.grove.server.request.Query;
 import io.grove.server.request.ReadOptions;
 import io.grove.server.request.RefusalReason;
 import io.grove.server.request.Reply;
 import io.grove.server.request.Request;
-import io.grove.server.session.AnswerEncoder;
-import io.grove.server.session.OutboundFrame;
 import io.grove.server.watch.Watch;
 import io.grove.server.watch.WatchEventType;
 import io.grove.server.watch.WatchMode;
@@ -33,7 +31,6 @@ import io.grove.tree.Identity;
 import io.grove.tree.Permission;
 import io.grove.tree.SessionId;
 import io.grove.tree.ZnodePath;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -78,20 +75,20 @@ class TenantLimitsTest {
         return ensemble.cores.get(0).pipeline().submitUnary(request, caller, 1_000);
     }
 
-    private static int answers(List<Client> clients) {
+    private static int answers(List<ScriptedClient> clients) {
         return clients.stream().mapToInt(client -> client.replies.size()).sum();
     }
 
-    private List<Client> clients(int count, Caller caller) {
+    private List<ScriptedClient> clients(int count, Caller caller) {
         return IntStream.range(0, count)
-                .mapToObj(i -> new Client(i % 3, caller, ClientKind.GROVE))
+                .mapToObj(i -> new ScriptedClient(ensemble, i % 3, caller, ClientKind.GROVE))
                 .toList();
     }
 
     @Test
     void writesKeepTheRateInTheWholeEnsembleAndFollowANewLimit() {
         limit("a", ANN, rate(100, 1));
-        List<Client> clients = clients(6, ANN);
+        List<ScriptedClient> clients = clients(6, ANN);
         clients.forEach(client -> client.repeat(set("/a")));
         ensemble.time.advance(2_000);
 
@@ -125,7 +122,7 @@ class TenantLimitsTest {
     @Test
     void strangersUseNothingOfATenant() {
         limit("a", ANN, new Limits(0, 0, 1, 1, 1, 1));
-        Client stranger = new Client(0, BEN, ClientKind.GROVE);
+        ScriptedClient stranger = new ScriptedClient(ensemble, 0, BEN, ClientKind.GROVE);
         for (int i = 1; i <= 20; i++) {
             stranger.send(set("/a")).send(get("/a")).send(watch(i, "/a", OptionalLong.empty()));
         }
@@ -142,8 +139,8 @@ class TenantLimitsTest {
     @Test
     void aQuietClientTakesTurnsWithOneThatSendsMuch() {
         limit("a", ANN, rate(50, 1));
-        Client busy = new Client(0, ANN, ClientKind.GROVE);
-        Client quiet = new Client(0, ANN, ClientKind.GROVE);
+        ScriptedClient busy = new ScriptedClient(ensemble, 0, ANN, ClientKind.GROVE);
+        ScriptedClient quiet = new ScriptedClient(ensemble, 0, ANN, ClientKind.GROVE);
         IntStream.range(0, 50).forEach(i -> busy.send(get("/a")));
 
         quiet.send(get("/a"));
@@ -156,8 +153,8 @@ class TenantLimitsTest {
     @Test
     void deletingAndClosingDoNotWait() {
         limit("a", ANN, Limits.NONE);
-        Client holder =
-                new Client(0, ANN, ClientKind.GROVE).send(new Request.Write(States.create("/a/lock", null), null));
+        ScriptedClient holder = new ScriptedClient(ensemble, 0, ANN, ClientKind.GROVE)
+                .send(new Request.Write(States.create("/a/lock", null), null));
         ensemble.time.advance(300);
         limit("a", ANN, rate(1, 1));
         clients(9, ANN).forEach(client -> client.repeat(set("/a")));
@@ -173,9 +170,9 @@ class TenantLimitsTest {
     @Test
     void afterItsPatienceGrovesClientIsRefusedAndZooKeepersStillWaits() {
         limit("a", ANN, rate(1, 1));
-        Client reader = new Client(0, ANN, ClientKind.GROVE);
-        Client writer = new Client(1, ANN, ClientKind.GROVE);
-        Client old = new Client(2, ANN, ClientKind.ZOOKEEPER);
+        ScriptedClient reader = new ScriptedClient(ensemble, 0, ANN, ClientKind.GROVE);
+        ScriptedClient writer = new ScriptedClient(ensemble, 1, ANN, ClientKind.GROVE);
+        ScriptedClient old = new ScriptedClient(ensemble, 2, ANN, ClientKind.ZOOKEEPER);
         for (int i = 0; i < 15; i++) {
             reader.send(get("/a"));
             writer.send(set("/a"));
@@ -213,8 +210,8 @@ class TenantLimitsTest {
         limit("a", ANN, rate(10, 1));
         Command.Operation set = new Command.SetData(new ZnodePath("/a"), null, Expected.ANY);
         Request large = new Request.Write(new Command.Multi(Collections.nCopies(20, set)), null);
-        List<Client> clients = IntStream.range(0, 6)
-                .mapToObj(i -> new Client(0, ANN, ClientKind.GROVE))
+        List<ScriptedClient> clients = IntStream.range(0, 6)
+                .mapToObj(i -> new ScriptedClient(ensemble, 0, ANN, ClientKind.GROVE))
                 .toList();
 
         clients.forEach(client -> client.send(large));
@@ -237,10 +234,11 @@ class TenantLimitsTest {
     @Test
     void sessionsAreLimitedInTheWholeEnsembleExceptThoseOfAdministrators() {
         limit("a", ANN, new Limits(0, 0, 2, 0, 0, 0));
-        List<Client> clients = clients(6, ANN);
+        List<ScriptedClient> clients = clients(6, ANN);
         clients.forEach(client -> client.send(get("/a")));
         ensemble.time.advance(300);
-        Client administrator = new Client(0, Caller.ENSEMBLE, ClientKind.GROVE).send(set("/a"));
+        ScriptedClient administrator =
+                new ScriptedClient(ensemble, 0, Caller.ENSEMBLE, ClientKind.GROVE).send(set("/a"));
         clients.forEach(client -> client.send(set("/a")));
         ensemble.time.advance(300);
 
@@ -251,7 +249,7 @@ class TenantLimitsTest {
                 .allSatisfy(client -> assertThat(((Reply.Refusal) client.replies.get(1)).metadata())
                         .containsEntry("limited_by", "tenant_sessions"));
         assertThat(administrator.replies).singleElement().isInstanceOf(Reply.Written.class);
-        assertThat(new Client(0, ANN, ClientKind.ZOOKEEPER).stream.submit(1, 0, get("/a")))
+        assertThat(new ScriptedClient(ensemble, 0, ANN, ClientKind.ZOOKEEPER).stream.submit(1, 0, get("/a")))
                 .as("it has to wait")
                 .isNotNull();
     }
@@ -259,7 +257,7 @@ class TenantLimitsTest {
     @Test
     void watchesCountFromBeforeTheSessionJoinedUntilItEnds() {
         limit("a", ANN, new Limits(0, 0, 0, 2, 0, 0));
-        Client client = new Client(0, ANN, ClientKind.GROVE);
+        ScriptedClient client = new ScriptedClient(ensemble, 0, ANN, ClientKind.GROVE);
 
         client.send(watch(1, "/open", OptionalLong.empty()))
                 .send(watch(2, "/a", OptionalLong.empty()))
@@ -277,8 +275,8 @@ class TenantLimitsTest {
         limit("a", ANN, Limits.NONE);
         limit("b", BEN, Limits.NONE);
         OptionalLong seen = OptionalLong.of(ensemble.oracle.zxid());
-        Client quiet = new Client(0, ANN, ClientKind.GROVE).send(set("/a"));
-        Client noisy = new Client(0, BEN, ClientKind.GROVE).repeat(set("/b"));
+        ScriptedClient quiet = new ScriptedClient(ensemble, 0, ANN, ClientKind.GROVE).send(set("/a"));
+        ScriptedClient noisy = new ScriptedClient(ensemble, 0, BEN, ClientKind.GROVE).repeat(set("/b"));
         ensemble.time.advance(8_000);
         assertThat(noisy.replies).hasSizeGreaterThan(200);
 
@@ -294,7 +292,7 @@ class TenantLimitsTest {
     void anOwnerCanNeitherDisconnectOthersNorFloodThePolicy() {
         limit("a", ANN, Limits.NONE);
         limit("b", BEN, Limits.NONE);
-        Client other = new Client(0, BEN, ClientKind.GROVE).send(get("/b"));
+        ScriptedClient other = new ScriptedClient(ensemble, 0, BEN, ClientKind.GROVE).send(get("/b"));
         RequestPipeline pipeline = ensemble.cores.get(0).pipeline();
 
         List<CompletableFuture<Answer>> changes = IntStream.range(0, 30)
@@ -337,7 +335,7 @@ class TenantLimitsTest {
     void whatIsRefusedOutsideOfTenantsIsChargedToThatOfTheSession() {
         limit("a", ANN, Limits.NONE);
         tenants.apply(List.of(new AccessEdit.SetMode(new ZnodePath("/closed"), PathMode.CLOSED)));
-        Client client = new Client(0, ANN, ClientKind.GROVE).send(get("/a"));
+        ScriptedClient client = new ScriptedClient(ensemble, 0, ANN, ClientKind.GROVE).send(get("/a"));
         long before = ensemble.cores.get(0).tenantUse("a").requests();
 
         client.send(set("/closed")).send(get("/closed")).send(watch(1, "/closed", OptionalLong.empty()));
@@ -348,13 +346,13 @@ class TenantLimitsTest {
 
     @Test
     void aSessionWithALockFromBeforeTheTenantNeedsNoPlace() {
-        Client holder = new Client(0, ANN, ClientKind.ZOOKEEPER)
+        ScriptedClient holder = new ScriptedClient(ensemble, 0, ANN, ClientKind.ZOOKEEPER)
                 .send(new Request.Write(States.create("/a", null), null))
                 .send(new Request.Write(
                         new Command.Create("/a/lock", null, CreateMode.EPHEMERAL, SessionId.NONE), null));
         ensemble.time.advance(300);
         limit("a", ANN, new Limits(0, 0, 1, 0, 0, 0));
-        new Client(0, ANN, ClientKind.GROVE).send(get("/a"));
+        new ScriptedClient(ensemble, 0, ANN, ClientKind.GROVE).send(get("/a"));
 
         holder.send(get("/a/lock"));
 
@@ -369,7 +367,7 @@ class TenantLimitsTest {
                 new Watch(0, new ZnodePath("/a"), WatchMode.PERSISTENT),
                 new Watch(0, new ZnodePath("/a"), WatchMode.ONE_SHOT_CHILDREN));
 
-        Client client = new Client(0, ANN, ClientKind.ZOOKEEPER)
+        ScriptedClient client = new ScriptedClient(ensemble, 0, ANN, ClientKind.ZOOKEEPER)
                 .send(new Request.RearmWatches(ensemble.oracle.zxid(), watches))
                 .send(watch(0, "/a/new", OptionalLong.empty()));
 
@@ -412,13 +410,13 @@ class TenantLimitsTest {
     @Test
     void aSessionThatAttachesAgainGetsItsWatchesBackAndAFinalRefusal() {
         limit("a", ANN, rate(1, 1));
-        Client first = new Client(0, ANN, ClientKind.GROVE).send(set("/a"));
+        ScriptedClient first = new ScriptedClient(ensemble, 0, ANN, ClientKind.GROVE).send(set("/a"));
         IntStream.range(0, 9).forEach(i -> first.send(set("/a")));
         ensemble.time.advance(3_500);
         assertThat(((Reply.Refusal) first.replies.get(9)).reason()).isEqualTo(RefusalReason.OVERLOADED);
         limit("a", ANN, new Limits(0, 0, 0, 2, 1, 1));
 
-        Client again = new Client(1, ANN, ClientKind.GROVE, first.credential);
+        ScriptedClient again = new ScriptedClient(ensemble, 1, ANN, ClientKind.GROVE, first.credential);
         OptionalLong seen = OptionalLong.of(ensemble.oracle.zxid());
         IntStream.range(1, 21).forEach(i -> again.send(watch(i, "/a", seen)));
         ensemble.time.advance(300);
@@ -446,7 +444,7 @@ class TenantLimitsTest {
 
     /** The tenant of a new session after these requests. */
     private String tenantAfter(Caller caller, Request... requests) {
-        Client client = new Client(0, caller, ClientKind.GROVE);
+        ScriptedClient client = new ScriptedClient(ensemble, 0, caller, ClientKind.GROVE);
         List.of(requests).forEach(client::send);
         ensemble.time.advance(300);
         assertThat(client.replies).hasSize(requests.length);
@@ -490,7 +488,7 @@ class TenantLimitsTest {
     void aSessionThatOnlyReadsFollowsANewGrant() {
         limit("b", BEN, Limits.NONE);
         grant("b.readers", Identity.ANYONE, "/b", Permission.READ.bit());
-        Client client = new Client(0, ANN, ClientKind.GROVE).send(get("/b"));
+        ScriptedClient client = new ScriptedClient(ensemble, 0, ANN, ClientKind.GROVE).send(get("/b"));
         limit("a", ANN, Limits.NONE);
 
         client.send(get("/a"));
@@ -504,9 +502,11 @@ class TenantLimitsTest {
         limit("a", ANN, Limits.NONE);
         limit("b", BEN, Limits.NONE);
         grant("b.all", Identity.ANYONE, "/b", Permission.ALL);
-        new Client(0, ANN, ClientKind.GROVE).send(set("/b")).send(lock("/a/lock"));
-        Client own = new Client(0, BEN, ClientKind.GROVE).send(set("/b"));
-        Client guest = new Client(0, ANN, ClientKind.GROVE).send(set("/a")).send(lock("/b/lock"));
+        new ScriptedClient(ensemble, 0, ANN, ClientKind.GROVE).send(set("/b")).send(lock("/a/lock"));
+        ScriptedClient own = new ScriptedClient(ensemble, 0, BEN, ClientKind.GROVE).send(set("/b"));
+        ScriptedClient guest = new ScriptedClient(ensemble, 0, ANN, ClientKind.GROVE)
+                .send(set("/a"))
+                .send(lock("/b/lock"));
         ensemble.time.advance(300);
 
         MachineState state = ensemble.oracle.state();
@@ -514,11 +514,27 @@ class TenantLimitsTest {
                 .containsExactly(own.session, guest.session);
     }
 
+    /** As for a spared session that releases its lock after the freeze. */
+    @Test
+    void aSessionWithoutEphemeralsInATenantThatHasLeftDoesNotPreventItsCopy() {
+        limit("b", BEN, Limits.NONE);
+        new ScriptedClient(ensemble, 0, BEN, ClientKind.GROVE).send(set("/b"));
+        ensemble.time.advance(300);
+        CommandEnvelope leave = CommandEnvelope.ofEnsemble(new Command.MoveTenant(TenantStep.LEAVE, "b", 1));
+
+        MachineState left =
+                CoordinationMachine.apply(ensemble.oracle.state(), 0, leave).next();
+
+        assertThat(left.sessions().countOf("b")).isOne();
+        assertThat(left.access().tenants().get("b").moveState().isAway()).isTrue();
+        assertThat(TenantCopy.of(left, "b", omission -> {}).tenant().name()).isEqualTo("b");
+    }
+
     @Test
     void aZooKeeperClientThatWaitsForASlotIsCountedOnce() {
         limit("a", ANN, new Limits(0, 0, 1, 0, 0, 0));
-        new Client(0, ANN, ClientKind.GROVE).send(get("/a"));
-        Client waiting = new Client(0, ANN, ClientKind.ZOOKEEPER);
+        new ScriptedClient(ensemble, 0, ANN, ClientKind.GROVE).send(get("/a"));
+        ScriptedClient waiting = new ScriptedClient(ensemble, 0, ANN, ClientKind.ZOOKEEPER);
 
         for (int retry = 0; retry < 3; retry++) {
             assertThat(waiting.stream.submit(1, 0, get("/a"))).isNotNull();
@@ -529,70 +545,5 @@ class TenantLimitsTest {
 
     private static Command.ChangeAccess change(AccessEdit edit) {
         return new Command.ChangeAccess(List.of(edit), OptionalLong.empty());
-    }
-
-    /** A session on one stream, with its heartbeats. */
-    private final class Client {
-        private final SessionStream stream;
-        private final List<Reply> replies = new ArrayList<>();
-        private final List<WatchEventType> events = new ArrayList<>();
-        private long xid;
-        private long writeNumber;
-        private SessionId session;
-        private Reply.Refusal end;
-        private Request repeated;
-
-        private Credential credential;
-
-        Client(int member, Caller caller, ClientKind kind) {
-            this(member, caller, kind, null);
-        }
-
-        Client(int member, Caller caller, ClientKind kind, Credential resumed) {
-            SimNode node = ensemble.nodes().get(member);
-            stream = kind == ClientKind.GROVE
-                    ? node.core().pipeline().connect(caller, node.clock(), this::drain, AnswerEncoder.NONE)
-                    : node.core().pipeline().connectUnnumbered(caller, node.clock(), this::drain, AnswerEncoder.NONE);
-            if (resumed == null) {
-                stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "client", Map.of()));
-            } else {
-                stream.attach(resumed, 0);
-            }
-            ensemble.time.advance(100);
-            node.clock().repeat(stream::heartbeat, 1_000);
-        }
-
-        Client send(Request request) {
-            assertThat(stream.submit(++xid, request instanceof Request.Write ? ++writeNumber : 0, request))
-                    .isNull();
-            return this;
-        }
-
-        /** Sends a write again after each answer. */
-        Client repeat(Request write) {
-            repeated = write;
-            return send(write);
-        }
-
-        private void drain() {
-            for (OutboundFrame frame = stream.outbox().poll();
-                    frame != null;
-                    frame = stream.outbox().poll()) {
-                if (frame instanceof OutboundFrame.Opened opened) {
-                    session = opened.sessionId();
-                    credential = new Credential(session, opened.secret());
-                } else if (frame instanceof OutboundFrame.Ended ended) {
-                    end = ended.refusal();
-                } else if (frame instanceof OutboundFrame.Events received) {
-                    received.events().forEach(event -> events.add(event.type()));
-                } else if (frame instanceof OutboundFrame.Answered answered) {
-                    replies.add(answered.answer().reply());
-                    if (repeated != null && answered.answer().reply() instanceof Reply.Written) {
-                        stream.acknowledged(writeNumber);
-                        send(repeated);
-                    }
-                }
-            }
-        }
     }
 }

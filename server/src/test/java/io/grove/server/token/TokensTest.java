@@ -271,14 +271,6 @@ class TokensTest {
     }
 
     @Test
-    void dotsInTheSubjectClaimSelectNestedFields() throws Exception {
-        Tokens tokens = start("local.subject.claim=kubernetes.io.account.uid");
-        String token = with("kubernetes.io", Map.of("account", Map.of("uid", "14ee")));
-
-        assertThat(verdict(tokens, token).proven().identities()).contains(new Identity("jwt", "local/14ee"));
-    }
-
-    @Test
     void anEmailCountsUnlessItIsUnverified() throws Exception {
         Tokens tokens = start("local.subject.claim=email", "local.groups.claim=");
         Map<String, Object> claims = issuer.claims("17", List.of("ops"), HOUR);
@@ -329,6 +321,11 @@ class TokensTest {
             assertThat(verdict(tokens, token).proven().identities()).contains(ops);
         }
         assertThat(verdict(tokens, with("access", "ops")).proven().identities()).hasSize(1);
+        String nested = with("kubernetes.io", Map.of("uid", "14ee"));
+        assertThat(verdict(start("local.subject.claim=kubernetes.io.uid"), nested)
+                        .proven()
+                        .identities())
+                .containsExactly(new Identity("jwt", "local/14ee"));
     }
 
     @Test

@@ -2,9 +2,9 @@ package io.grove.cli.access;
 
 import io.grove.cli.JsonLine;
 import io.grove.cli.Output;
+import io.grove.cli.TokenIdentities;
 import io.grove.cli.policy.PolicyFile;
 import io.grove.cli.policy.PolicyPlan;
-import io.grove.cli.policy.TokenIdentities;
 import io.grove.client.AccessEdit;
 import io.grove.client.AccessPolicy;
 import io.grove.client.Duty;

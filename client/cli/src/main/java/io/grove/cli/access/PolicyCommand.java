@@ -2,8 +2,8 @@ package io.grove.cli.access;
 
 import io.grove.cli.JsonLine;
 import io.grove.cli.Output;
+import io.grove.cli.TokenIdentities;
 import io.grove.cli.admin.SessionsCommand;
-import io.grove.cli.policy.TokenIdentities;
 import io.grove.client.AccessEdit;
 import io.grove.client.AccessPolicy;
 import io.grove.client.GroveAdmin;

@@ -2,7 +2,7 @@ package io.grove.cli.znode;
 
 import static io.grove.cli.ConnectedCommand.await;
 
-import io.grove.cli.policy.TokenIdentities;
+import io.grove.cli.TokenIdentities;
 import io.grove.cli.subtree.Caller;
 import io.grove.client.AccessPolicy;
 import io.grove.client.Acl;

@@ -1,4 +1,4 @@
-package io.grove.cli.policy;
+package io.grove.cli;
 
 import static io.grove.cli.ConnectedCommand.await;
 
