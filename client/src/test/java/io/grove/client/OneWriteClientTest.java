@@ -70,6 +70,20 @@ class OneWriteClientTest {
     }
 
     @Test
+    void aRequestAfterTheSessionHasFailedNamesThatFailure() {
+        ensemble.refuseCredentials();
+        ClientConfig config = config(members.addresses()).withCredentials(List.of(Credential.digest("ann", "wrong")));
+
+        try (GroveClient client = Connections.clientForOneWrite(config)) {
+            assertThatThrownBy(() -> client.blocking().get("/a")).isInstanceOf(GroveException.class);
+            assertThatThrownBy(() -> client.blocking().get("/a"))
+                    .isInstanceOfSatisfying(
+                            GroveException.class,
+                            e -> assertThat(e.metadata()).containsEntry("ended_by", "AUTH_FAILED"));
+        }
+    }
+
+    @Test
     void aWriteWhoseAnswerIsLostIsAppliedOnceAndSucceeds() throws Exception {
         try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             FutureTask<Boolean> dropped = new FutureTask<>(() -> relayUntil(proxy, "/lost"));

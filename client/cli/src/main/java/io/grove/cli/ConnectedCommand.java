@@ -49,6 +49,11 @@ public abstract class ConnectedCommand extends BaseCommand {
     /** The same failure; if the state of the ensemble may be the cause, the message describes it. */
     final GroveException explained(GroveException failure) {
         String message = String.valueOf(failure.getMessage());
+        // The session may fail before the command makes its request, which must not change the exit code.
+        String cause = failure.metadata().get("ended_by");
+        if (cause != null) {
+            return explained(new GroveException(Reason.valueOf(cause), message));
+        }
         String plain = message.replaceFirst(
                 WRONG_PORT, "gave no valid answer: is it a running, up-to-date member, at its client port?");
         if (!plain.equals(message)) {

@@ -2,6 +2,7 @@ package io.grove.client.internal.session;
 
 import io.grove.client.ClientConfig;
 import io.grove.client.GroveException;
+import io.grove.client.GroveException.Facts;
 import io.grove.client.GroveException.Reason;
 import io.grove.client.SessionState;
 import io.grove.client.internal.request.Admission;
@@ -12,6 +13,7 @@ import io.grove.client.internal.request.WatchRegistry;
 import io.grove.client.internal.transport.Loop;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -27,6 +29,7 @@ final class SubmissionQueue {
     private final CallbackQueue callbackQueue;
     private final Runnable take;
     private volatile String overMessage = "the session has ended";
+    private volatile Facts overFacts = Facts.NONE;
     private final Queue<PendingRequest<?>> queue = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean isTakeDue = new AtomicBoolean();
 
@@ -89,13 +92,14 @@ final class SubmissionQueue {
     void ended(GroveException why) {
         if (why.reason() != Reason.CLOSED && why.reason() != Reason.SESSION_EXPIRED) {
             overMessage = "the session has ended: " + why.getMessage();
+            overFacts = Facts.of(Map.of("ended_by", why.reason().name()));
         }
     }
 
     /** Takes the requests that came too late, once the session has ended; returns the callbacks of their failure. */
     List<Runnable> fail() {
         Reason reason = status.state() == SessionState.EXPIRED ? Reason.SESSION_EXPIRED : Reason.CLOSED;
-        GroveException over = new GroveException(reason, overMessage);
+        GroveException over = new GroveException(reason, overMessage, overFacts);
         List<Runnable> failures = new ArrayList<>();
         for (PendingRequest<?> request = next(); request != null; request = next()) {
             watches.forget(request);
