@@ -118,7 +118,7 @@ class PolicyLifeTest {
                     .startsWith("UPGRADE_NOT_FINISHED")
                     .contains("grove upgrade finish");
             assertThat(anyone.call("Create", create)).startsWith("INVALID_ACL");
-            assertThat(anyone.ok("GetAccess", "{}")).isEqualTo("{}");
+            assertThat(anyone.ok("GetAccess", "{}")).isEqualTo("{'tokenIssuers':{}}");
             assertThat(new Visitor(member, "ann:" + secret("ann")).call("WhoAmI", "{}"))
                     .startsWith("AUTH_FAILED");
 

@@ -168,7 +168,7 @@ class AuditLogTest {
             Files.createDirectory(folder());
             assertThat(found(log, losses))
                     .extracting(AuditRecord::detail)
-                    .containsExactly(lost + " records could not be written");
+                    .containsExactly(lost + " records could not be written", "earlier records may be missing");
         }
     }
 

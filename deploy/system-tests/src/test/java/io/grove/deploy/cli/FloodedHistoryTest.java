@@ -34,7 +34,7 @@ class FloodedHistoryTest {
                 folder,
                 1,
                 "--super.digest=super:xQJmxLMiHGwaqBvst5y6rkB6HQs=",
-                "--history.disk.bytes.max=28MiB",
+                "--history.disk.bytes.max=54MiB",
                 "--snapshot.log.bytes=4MiB",
                 "--log.bytes.kept=4MiB")) {
             String address = "127.0.0.1:" + ensemble.clientPort("m1");
@@ -58,7 +58,7 @@ class FloodedHistoryTest {
             flood(address, 20);
             owner.ok("create", "/shipping/routes", "precious");
             owner.ok("rm", "/shipping/routes");
-            flood(address, 50);
+            flood(address, 70);
 
             String early = "--before=" + deletion(owner, "/shipping/rates");
             await().atMost(Duration.ofSeconds(30))
