@@ -39,7 +39,7 @@ final class SessionEviction {
     /** The scheduled scan, or else the number of evictions that are not applied yet. */
     private final AtomicInteger pending = new AtomicInteger();
 
-    private volatile LongSupplier freeConnections = () -> Long.MAX_VALUE;
+    private volatile LongSupplier freeConnections = () -> Integer.MAX_VALUE;
 
     SessionEviction(
             LocalState state,
@@ -93,12 +93,14 @@ final class SessionEviction {
         List<SessionConnection> connected = registry.connectionsOf(evictable);
         List<SessionId> overLimit = idsOf(
                 connected.stream().filter(SessionConnection::isOverTenantLimit).toList());
+        long connections = freeConnections.getAsLong();
         List<SessionId> victims =
-                middleOf(overLimit, Math.max(evictable.size() - free, overLimit.size() - freeConnections.getAsLong()));
+                middleOf(overLimit, Math.max(evictable.size() - free, overLimit.size() - connections));
         if (victims.isEmpty()) {
             // A user with over half of one member's share is the likely cause; each member has two internal sessions.
             int large = evictable.size() / Math.max(2, sessions.size() - sessions.clientCount());
-            victims = middleOf(ofLargestUser(connected, large), evictable.size() - 2 * free);
+            long excess = Math.max(evictable.size() - 2 * free, (connected.size() - 8 * connections) / 4);
+            victims = middleOf(ofLargestUser(connected, large), excess);
         }
         return victims.isEmpty() ? middleOf(evictable, evictable.size() - 3 * free) : victims;
     }

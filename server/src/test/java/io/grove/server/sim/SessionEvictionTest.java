@@ -124,6 +124,18 @@ class SessionEvictionTest {
     }
 
     @Test
+    void idleSessionsOfOneUserCannotTakeTheLastConnections() {
+        addTenant();
+        List<SessionStream> readers = open(ANN, 6);
+        ensemble.cores.forEach(core -> core.pipeline().followFreeConnections(() -> 2));
+
+        assertThat(open(BEN, 150))
+                .filteredOn(stream -> !stream.outbox().isEnded())
+                .hasSizeLessThan(75);
+        assertThat(readers).noneMatch(stream -> stream.outbox().isEnded());
+    }
+
+    @Test
     void aTenantGetsTheSlotsOfALeakThatRestartedMembersDoNotKnow() {
         addTenant();
         open(ANN, SESSIONS_MAX / 2);
