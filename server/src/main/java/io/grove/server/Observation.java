@@ -76,6 +76,7 @@ final class Observation implements AutoCloseable {
         if (audit.isEnabled()) {
             core.observe(new AuditedChanges(self, core::isOwnSession, audit::add));
         }
+        audit.follow(core::state);
         AuditedRequests requests = new AuditedRequests(audit, self, core::state, ticker);
         core.passwords().onWrong(requests::wrongPassword);
         if (audit.isEnabled()) {

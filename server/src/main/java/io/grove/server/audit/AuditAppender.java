@@ -15,6 +15,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +35,7 @@ final class AuditAppender implements AutoCloseable {
     private final Retention retention;
     private @Nullable OpenFile open;
     private long lastBegin;
+    private volatile BooleanSupplier hasTenants = () -> true;
 
     /**
      * The limits of all files.
@@ -55,6 +57,11 @@ final class AuditAppender implements AutoCloseable {
         this.files = files;
         this.limits = limits;
         this.retention = new Retention(limits.ageMsMax(), ticker::wallMillis, ticker::nanos);
+    }
+
+    /** Thinning takes CPU time, so the oldest files of an ensemble without tenants are simply deleted. */
+    void thinOnlyIf(BooleanSupplier condition) {
+        hasTenants = condition;
     }
 
     /** Adds complete lines at the end. */
@@ -146,7 +153,8 @@ final class AuditAppender implements AutoCloseable {
         long cutoffMs = retention.cutoffMs();
         List<AuditFile> oldest = new ArrayList<>();
         // The open file may grow to its full size. The thinned file and its next version share the space of another.
-        long bytes = 2 * fileBytes;
+        boolean thins = hasTenants.getAsBoolean();
+        long bytes = (thins ? 2 : 1) * fileBytes;
         for (AuditFile file : files.list()) {
             bytes += file.begin() == lastBegin ? 0 : file.bytes();
             if (file.lastMs() < cutoffMs) {
@@ -158,7 +166,9 @@ final class AuditAppender implements AutoCloseable {
         Path thinned = files.folder().resolve(AuditFiles.THINNED);
         Path temporary = Path.of(thinned + ".part");
         try {
-            if (!oldest.isEmpty() && files.folder().toFile().getUsableSpace() > limits.freeBytesMin() + fileBytes) {
+            if (thins
+                    && !oldest.isEmpty()
+                    && files.folder().toFile().getUsableSpace() > limits.freeBytesMin() + fileBytes) {
                 long dropped = new AuditThinning(oldest, cutoffMs).write(temporary, thinned, fileBytes / 2);
                 if (dropped > 0) {
                     LOG.info("event=audit_thinned file={} dropped={}", thinned, dropped);

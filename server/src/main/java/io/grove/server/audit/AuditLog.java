@@ -1,5 +1,6 @@
 package io.grove.server.audit;
 
+import io.grove.machine.MachineState;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
 import io.grove.server.shares.FairWork;
@@ -14,6 +15,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,6 +99,13 @@ public final class AuditLog implements AutoCloseable {
     static Path folder(GroveConfig config) {
         return config.get(Settings.AUDIT_FOLDER)
                 .orElse(config.get(Settings.DATA).resolve(AuditSearch.FOLDER));
+    }
+
+    /** Sets the source of the state, whose tenants share the retention. Until it is loaded, it may have some. */
+    public void follow(Supplier<MachineState> state) {
+        files.appender()
+                .thinOnlyIf(() -> state.get().zxid() == 0
+                        || !state.get().access().tenants().isEmpty());
     }
 
     /** Whether anything is recorded. */

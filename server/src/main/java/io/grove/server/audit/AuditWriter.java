@@ -38,6 +38,10 @@ final class AuditWriter {
         this.prunedNanos = ticker.nanos();
     }
 
+    AuditAppender appender() {
+        return appender;
+    }
+
     /** Whether there is something to write or to prune. From any thread. */
     boolean isDue() {
         return !queue.isEmpty() || ticker.nanos() - prunedNanos > PRUNE_NANOS;

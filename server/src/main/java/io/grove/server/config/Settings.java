@@ -450,7 +450,7 @@ public final class Settings {
             "128MiB",
             16 << 20,
             1 << 30,
-            "Maximum total size of audit files, at about 4,000 records per MiB. The oldest are thinned first."));
+            "Maximum total size of audit files, at about 4,000 records per MiB. The oldest are removed first."));
     public static final Setting<Long> AUDIT_AGE_MAX = ROWS.add(duration(
             "audit.age.max",
             "720h",

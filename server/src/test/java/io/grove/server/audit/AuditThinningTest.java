@@ -2,7 +2,14 @@ package io.grove.server.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.access.AccessEdit;
+import io.grove.access.PathMode;
 import io.grove.access.Tenant;
+import io.grove.command.Command;
+import io.grove.command.CommandEnvelope;
+import io.grove.command.FeatureLevel;
+import io.grove.machine.CoordinationMachine;
+import io.grove.machine.MachineState;
 import io.grove.server.audit.AuditRecord.Client;
 import io.grove.server.read.Visibility;
 import io.grove.server.shares.Owner;
@@ -15,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -23,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A flood of audit records displaces only records of its own group. */
 class AuditThinningTest {
@@ -110,6 +119,34 @@ class AuditThinningTest {
                 .last()
                 .extracting(AuditRecord::paths)
                 .isEqualTo(List.of("/shipping/caf\u00e9"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyAnEnsembleWithTenantsThinsItsRecords(boolean hasTenant) throws IOException {
+        Tenant tenant = new Tenant("a", new ZnodePath("/a"), Tenant.Limits.NONE, false);
+        List<AccessEdit> edits = List.of(
+                new AccessEdit.AddRole(tenant.ownerRole()),
+                new AccessEdit.SetMode(tenant.root(), PathMode.REPORT),
+                new AccessEdit.SetTenant(tenant));
+        MachineState plain = after(MachineState.EMPTY, new Command.RaiseFeatureLevel(FeatureLevel.ACCESS));
+        MachineState state = hasTenant ? after(plain, new Command.ChangeAccess(edits, OptionalLong.empty())) : plain;
+        log.follow(() -> state);
+        long deletion = add("", "delete", "OK", "/x");
+
+        for (int i = 0; i < 3_000; i++) {
+            add("", "set", "OK", "/x");
+            if (i % 20 == 0) {
+                page(1, "");
+            }
+        }
+
+        assertThat(zxids().contains(deletion)).isEqualTo(hasTenant);
+    }
+
+    private static MachineState after(MachineState state, Command command) {
+        return CoordinationMachine.apply(state, 1, CommandEnvelope.ofEnsemble(command))
+                .next();
     }
 
     @Test
