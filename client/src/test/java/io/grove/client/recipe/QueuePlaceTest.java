@@ -335,7 +335,7 @@ class QueuePlaceTest {
                 OVERLOADED);
         List<CompletableFuture<Void>> turns = new CopyOnWriteArrayList<>();
         for (int i = 0; i < 15; i++) {
-            turns.add(new DistributedLock(one, "/lock").acquireAsync().thenCompose(Held::release));
+            turns.add(new DistributedLock(two, "/lock").acquireAsync().thenCompose(Held::release));
         }
 
         assertThat(CompletableFuture.allOf(turns.toArray(CompletableFuture[]::new)))
