@@ -51,6 +51,8 @@
         <include>client/go/examples/service/main.go</include>
         <include>client/python/examples/*.py</include>
         <include>client/scenarios/*.json</include>
+        <include>client/scenarios/faults/*.json</include>
+        <include>client/scenarios/link.py</include>
         <include>client/typescript/example/*.ts</include>
         <include>deploy/*/README.md</include>
         <include>deploy/helm/grove/values.yaml</include>
