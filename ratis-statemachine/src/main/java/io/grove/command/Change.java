@@ -47,4 +47,13 @@ public sealed interface Change {
      * @param acl its list
      */
     record DataChanged(ZnodePath path, Acl acl) implements Change {}
+
+    /**
+     * The ACL of a znode was set. Commands don't report it; the watches derive it for caches.
+     *
+     * @param path the znode
+     * @param acl its new ACL
+     * @param oldAcl its previous ACL
+     */
+    record AclChanged(ZnodePath path, Acl acl, Acl oldAcl) implements Change {}
 }

@@ -14,6 +14,8 @@ import io.grove.server.watch.WatchEvent;
 import io.grove.server.watch.WatchMatcher;
 import io.grove.server.watch.WatchSink;
 import io.grove.server.watch.WatchTable;
+import io.grove.tree.Znode;
+import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -121,7 +123,7 @@ public final class LocalState implements AppliedListener {
     private void applyOne(Applied applied) {
         MachineState next = applied.next();
         assert next.zxid() > current.zxid() : "ZXID_MONOTONIC: " + next.zxid() + " was applied after " + current.zxid();
-        List<Change> changes = applied.changes();
+        List<Change> changes = applied.changes().isEmpty() ? aclChange(applied) : applied.changes();
         if (applied.isMove()) {
             forget(next);
         } else {
@@ -142,6 +144,15 @@ public final class LocalState implements AppliedListener {
             observer.applied(applied);
         }
         runWaits(next);
+    }
+
+    private List<Change> aclChange(Applied applied) {
+        ZnodePath path = applied.changedWithoutEvent();
+        Znode before = path == null ? null : current.tree().find(path);
+        Znode after = path == null ? null : applied.next().tree().find(path);
+        return path == null || before == null || after == null || before.acl().equals(after.acl())
+                ? List.of()
+                : List.of(new Change.AclChanged(path, after.acl(), before.acl()));
     }
 
     @Override

@@ -45,7 +45,8 @@ final class EventFrame {
                 fired.ids(),
                 state == null ? null : find(state, watchable.path(), fired));
         bytesLeft -= event.bytes();
-        isOverfull |= sink.knowsResync() && (bytesLeft < 0 || events.size() == eventsMax);
+        isOverfull |= sink.knowsResync()
+                && (bytesLeft < 0 || events.size() == eventsMax || watchable.type() == WatchEventType.RESYNC);
         if (!isOverfull) {
             events.add(event);
         }

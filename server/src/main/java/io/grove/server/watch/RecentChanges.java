@@ -95,7 +95,8 @@ final class RecentChanges {
 
     static long bytes(Change change) {
         long parentBytes = change instanceof Change.OfChildren child ? bytes(child.parentAcl()) : 0;
-        return CHANGE_BYTES + change.path().value().length() + bytes(change.acl()) + parentBytes;
+        long oldBytes = change instanceof Change.AclChanged changed ? bytes(changed.oldAcl()) : 0;
+        return CHANGE_BYTES + change.path().value().length() + bytes(change.acl()) + parentBytes + oldBytes;
     }
 
     /** Usually shared with the tree, but the tree may drop it. */

@@ -55,6 +55,12 @@ public record Watch(
     /** Whether this event matches the watch. */
     boolean awaits(WatchableChange watchable) {
         WatchEventType type = watchable.type();
+        if (type == WatchEventType.RESYNC) {
+            // Only caches need to know of ACL changes. They watch a subtree with its data.
+            return mode == WatchMode.PERSISTENT_RECURSIVE
+                    && filter.withData()
+                    && watchable.path().isWithin(path);
+        }
         boolean isOwn = watchable.path().equals(path) && mode.awaits(type);
         boolean isBelow = mode == WatchMode.PERSISTENT_RECURSIVE
                 && type != WatchEventType.NODE_CHILDREN_CHANGED

@@ -6,6 +6,7 @@ import io.grove.tree.Acl;
 import io.grove.tree.Permission;
 import io.grove.tree.ZnodePath;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An event for which watches may wait. Each change gives one at its znode and, unless it only sets data, a second one
@@ -14,12 +15,24 @@ import java.util.List;
  * @param type what happened
  * @param path the znode
  * @param acl the list that decides who may receive the event
+ * @param oldAcl only for an ACL change, whose type is RESYNC: the previous ACL
  */
-record WatchableChange(WatchEventType type, ZnodePath path, Acl acl) {
+record WatchableChange(
+        WatchEventType type,
+        ZnodePath path,
+        Acl acl,
+        @Nullable Acl oldAcl) {
+
+    WatchableChange(WatchEventType type, ZnodePath path, Acl acl) {
+        this(type, path, acl, null);
+    }
 
     /** The events of a change, in the order in which they are sent. */
     static List<WatchableChange> of(Change change) {
         ZnodePath path = change.path();
+        if (change instanceof Change.AclChanged changed) {
+            return List.of(new WatchableChange(WatchEventType.RESYNC, path, changed.acl(), changed.oldAcl()));
+        }
         WatchableChange own = new WatchableChange(typeOf(change), path, change.acl());
         return change instanceof Change.OfChildren child
                 ? List.of(
@@ -37,7 +50,8 @@ record WatchableChange(WatchEventType type, ZnodePath path, Acl acl) {
 
     /** Whether a caller may receive the event. One about the znode itself tells no more than its metadata. */
     boolean isVisibleTo(Access access) {
-        return access.isListed(Permission.READ, acl)
+        // An ACL change concerns only callers that gain or lose READ.
+        return access.isListed(Permission.READ, acl) != (oldAcl != null && access.isListed(Permission.READ, oldAcl))
                 && (type == WatchEventType.NODE_CHILDREN_CHANGED
                         ? access.isGranted(Permission.READ, path)
                         : access.unprobed(path) == null);

@@ -16,6 +16,7 @@ import io.grove.server.watch.WatchEventType;
 import io.grove.server.watch.WatchMode;
 import io.grove.tree.Acl;
 import io.grove.tree.SessionId;
+import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -61,9 +62,25 @@ public final class Oracle {
     boolean isForgotten(long fromZxid, long toZxid) {
         long changes = 0;
         for (long zxid = fromZxid + 1; zxid <= toZxid && changes <= bounds.historyChangesMax(); zxid++) {
-            changes += at(zxid).changes().size();
+            changes += changesAt(zxid);
         }
         return changes > bounds.historyChangesMax() || isForgottenForTenants(fromZxid, toZxid);
+    }
+
+    private int changesAt(long zxid) {
+        return at(zxid).changes().size() + (changedAcl(zxid) == null ? 0 : 1);
+    }
+
+    /** The ACL change of this command; null if it made none. */
+    Change.@Nullable AclChanged changedAcl(long zxid) {
+        if (!(at(zxid).envelope().command() instanceof Command.SetAcl set)) {
+            return null;
+        }
+        Znode before = stateAt(zxid - 1).tree().find(set.path());
+        Znode after = stateAt(zxid).tree().find(set.path());
+        return before == null || after == null || before.acl().equals(after.acl())
+                ? null
+                : new Change.AclChanged(set.path(), after.acl(), before.acl());
     }
 
     /** Tenants divide a full history among themselves, and the part of a removed one is dropped. */
@@ -73,7 +90,7 @@ public final class Oracle {
         }
         long changes = 0;
         for (long zxid = 1; zxid <= toZxid; zxid++) {
-            changes += at(zxid).changes().size();
+            changes += changesAt(zxid);
             if (zxid > fromZxid
                     && at(zxid).next().access().tenants().size()
                             < stateAt(zxid - 1).access().tenants().size()) {

@@ -2,9 +2,11 @@ package io.grove.server.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.command.Change;
 import io.grove.server.watch.Watch;
 import io.grove.server.watch.WatchEvent;
 import io.grove.server.watch.WatchEventType;
+import io.grove.server.watch.WatchMode;
 import io.grove.tree.Caller;
 import io.grove.tree.Permission;
 import io.grove.tree.ZnodePath;
@@ -91,7 +93,8 @@ final class SimWatch {
         if (events.stream().anyMatch(event -> event.type() == WatchEventType.RESYNC)) {
             assertThat(events).hasSize(1);
             boolean isForgotten = seenZxid < restoredZxid || (!isLive && oracle.isForgotten(seenZxid, frameZxid));
-            assertThat(isForgotten || (!isLive && isTooMuch(missed, bytesAhead)))
+            boolean isForAcl = missed.stream().anyMatch(event -> event.type() == WatchEventType.RESYNC);
+            assertThat(isForgotten || isForAcl || (!isLive && isTooMuch(missed, bytesAhead)))
                     .as("RESYNC_ONLY_WHEN_LOST: %s behind %s bytes, missed %s", this, bytesAhead, missed)
                     .isTrue();
             assertThat(frameZxid).isGreaterThanOrEqualTo(seenZxid);
@@ -124,6 +127,15 @@ final class SimWatch {
             return new Outcome(expected, true);
         }
         for (long z = seenZxid + 1; z <= zxid; z++) {
+            Change.AclChanged changed = oracle.changedAcl(z);
+            if (changed != null
+                    && watch.mode() == WatchMode.PERSISTENT_RECURSIVE
+                    && watch.filter().withData()
+                    && changed.path().isWithin(watch.path())
+                    && caller.may(Permission.READ, changed.acl()) != caller.may(Permission.READ, changed.oldAcl())) {
+                expected.add(new Oracle.Expected(
+                        z, WatchEventType.RESYNC, watch.path().value()));
+            }
             for (Oracle.WatchableChange occurrence : oracle.awaited(watch, z)) {
                 if (caller.may(Permission.READ, occurrence.acl())) {
                     expected.add(occurrence.event());
