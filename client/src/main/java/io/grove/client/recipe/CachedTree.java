@@ -1,12 +1,13 @@
 package io.grove.client.recipe;
 
+import io.grove.client.ScannedZnode;
+import io.grove.client.Stat;
 import io.grove.client.recipe.TreeCache.Change;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -29,7 +30,7 @@ final class CachedTree<T> {
 
     private @Nullable SortedMap<String, T> copy;
 
-    private record Entry<T>(long czxid, long mzxid, Optional<T> value) {}
+    private record Entry<T>(long czxid, long mzxid, long mtimeMs, Optional<T> value) {}
 
     CachedTree(Function<byte[], T> value, BiConsumer<String, RuntimeException> refused) {
         this.value = value;
@@ -68,13 +69,16 @@ final class CachedTree<T> {
     }
 
     /** A step: a znode has this data. */
-    void put(String path, long czxid, long mzxid, byte @Nullable [] data) {
+    void put(String path, Stat stat, byte @Nullable [] data) {
         Entry<T> old = entries.get(path);
-        if (old != null && old.mzxid() >= mzxid) {
-            return;
+        if (old == null || old.mzxid() < stat.mzxid()) {
+            store(path, stat, data);
         }
+    }
+
+    private void store(String path, Stat stat, byte @Nullable [] data) {
         before.putIfAbsent(path, get(path));
-        entries.put(path, new Entry<>(czxid, mzxid, valueOf(path, data)));
+        entries.put(path, new Entry<>(stat.czxid(), stat.mzxid(), stat.mtimeMs(), valueOf(path, data)));
     }
 
     private Optional<T> valueOf(String path, byte @Nullable [] data) {
@@ -97,11 +101,19 @@ final class CachedTree<T> {
         }
     }
 
-    /** A step: there are no other znodes than these. */
-    void retain(Set<String> paths) {
-        List<String> gone =
-                entries.keySet().stream().filter(path -> !paths.contains(path)).toList();
-        gone.forEach(this::remove);
+    /** A step: the subtree consists of these znodes. Zxids can repeat or go back if the ensemble was replaced. */
+    void replace(Map<String, ScannedZnode> all) {
+        entries.keySet().stream()
+                .filter(path -> !all.containsKey(path))
+                .toList()
+                .forEach(this::remove);
+        for (ScannedZnode znode : all.values()) {
+            Entry<T> old = entries.get(znode.path());
+            Stat stat = znode.stat();
+            if (old == null || old.mzxid() != stat.mzxid() || old.mtimeMs() != stat.mtimeMs()) {
+                store(znode.path(), stat, znode.data());
+            }
+        }
     }
 
     private void remove(String path) {

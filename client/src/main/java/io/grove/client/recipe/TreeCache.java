@@ -4,7 +4,6 @@ import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -16,9 +15,8 @@ import org.slf4j.LoggerFactory;
  * A copy of a znode and its descendants in memory, as values of the program's type, which follows every change.
  * Thread-safe.
  *
- * <p>It reads the subtree once. From then on it applies the events of a watch, which continue where they have stopped,
- * also at another member and in a new session. It reads the subtree again only when the ensemble no longer knows what
- * has changed. All changes of one {@code commit} become visible at once.
+ * <p>It reads the subtree, and then applies the events of a watch, also across reconnects. In a new session and after
+ * RESYNC it replaces its content with a new read. All changes of one {@code commit} become visible at once.
  *
  * <p>A znode whose data is null, as folders have it, has no value.
  *
@@ -34,7 +32,6 @@ public final class TreeCache<T> implements AutoCloseable {
     private final SessionUser sessions = new Sessions();
     private final CompletableFuture<Void> loaded = new CompletableFuture<>();
     private @Nullable TreeCacheUpdater<T> updater;
-    private OptionalLong seen = OptionalLong.empty();
     private boolean isClosed;
 
     /**
@@ -122,15 +119,16 @@ public final class TreeCache<T> implements AutoCloseable {
 
     private void follow(GroveClient session) {
         TreeCacheUpdater<T> next = new TreeCacheUpdater<>(session.patient(), path, tree, new Progress(session));
-        OptionalLong since;
         synchronized (this) {
             if (isClosed) {
                 return;
             }
+            if (updater != null) {
+                updater.end();
+            }
             updater = next;
-            since = seen;
         }
-        next.begin(since);
+        next.begin();
     }
 
     private final class Progress implements TreeCacheUpdater.Owner<T> {
@@ -141,12 +139,11 @@ public final class TreeCache<T> implements AutoCloseable {
         }
 
         @Override
-        public void reached(long zxid, List<Change<T>> changes) {
+        public void reached(List<Change<T>> changes) {
             synchronized (TreeCache.this) {
                 if (isClosed) {
                     return;
                 }
-                seen = OptionalLong.of(zxid);
             }
             if (!changes.isEmpty()) {
                 ProgramCode.run(() -> listener.changed(changes));

@@ -23,7 +23,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +46,6 @@ final class TreeCacheUpdater<T> implements WatchListener {
     private final Deque<WatchEvent> events = new ArrayDeque<>();
     private final Map<String, Fetched> fetched = new HashMap<>();
     private @Nullable Map<String, ScannedZnode> scanned;
-    private ReadOptions reading = ReadOptions.session();
     private int fetchMax = FETCHED_MAX;
     private boolean mustWatch;
     private boolean mustScan;
@@ -56,8 +54,8 @@ final class TreeCacheUpdater<T> implements WatchListener {
 
     /** Receives the progress. */
     interface Owner<T> {
-        /** The values include everything up to this zxid; these have changed. */
-        void reached(long zxid, List<Change<T>> changes);
+        /** The values are up to date, and these have changed. */
+        void reached(List<Change<T>> changes);
 
         /** A request was refused for a reason that a user has to remove. */
         void failed(GroveException why);
@@ -74,23 +72,20 @@ final class TreeCacheUpdater<T> implements WatchListener {
         this.owner = owner;
     }
 
-    /** Begins after this zxid, up to which the values are complete, or with everything. */
-    void begin(OptionalLong since) {
-        reading = ReadOptions.session().withMinZxid(since.orElse(0)); // The next member may be behind the last one.
-        WatchOptions options =
-                WatchOptions.all().withDetail(WatchOptions.Detail.DATA).reportingProgress();
-        WatchOptions resuming = since.isPresent() ? options.resumingFrom(since.getAsLong()) : options;
-        var unused = client.addWatch(path, WatchMode.PERSISTENT_RECURSIVE, resuming, this)
-                .whenComplete((watch, failure) -> began(since, failure));
+    /** Begins with a full read. An earlier session's zxids mean nothing if the ensemble was wiped or restored. */
+    void begin() {
+        WatchOptions options = WatchOptions.all().withDetail(WatchOptions.Detail.DATA);
+        var unused = client.addWatch(path, WatchMode.PERSISTENT_RECURSIVE, options, this)
+                .whenComplete((watch, failure) -> began(failure));
     }
 
-    private synchronized void began(OptionalLong since, @Nullable Throwable failure) {
+    private synchronized void began(@Nullable Throwable failure) {
         if (isOver) {
             end();
         } else if (failure != null) {
-            failed(failure, () -> begin(since));
+            failed(failure, this::begin);
         } else {
-            mustScan |= since.isEmpty();
+            mustScan = true;
             proceed();
         }
     }
@@ -120,13 +115,6 @@ final class TreeCacheUpdater<T> implements WatchListener {
         }
     }
 
-    @Override
-    public synchronized void progressed(long zxid) {
-        if (!isBusy && !isOver) {
-            owner.reached(zxid, List.of());
-        }
-    }
-
     /** After the loss of its grant the updater reports that, and begins again when it has one. */
     @Override
     public synchronized void ended(GroveException why) {
@@ -147,11 +135,11 @@ final class TreeCacheUpdater<T> implements WatchListener {
         }
         if (mustWatch) {
             mustWatch = false;
-            begin(OptionalLong.empty());
+            begin();
         } else if (mustScan) {
             mustScan = false;
             scanned = null;
-            scan(client.scan(path, ScanOptions.all().includingData(), reading), new HashMap<>());
+            scan(client.scan(path, ScanOptions.all().includingData(), ReadOptions.session()), new HashMap<>());
         } else if (scanned != null || !events.isEmpty()) {
             read();
         } else {
@@ -192,7 +180,7 @@ final class TreeCacheUpdater<T> implements WatchListener {
                 .distinct()
                 .limit(fetchMax)
                 .forEach(znode -> reads.add(Read.get(znode)));
-        var unused = client.batchRead(reads, reading).whenComplete((batch, failure) -> {
+        var unused = client.batchRead(reads, ReadOptions.session()).whenComplete((batch, failure) -> {
             if (batch != null) {
                 answered(reads, batch);
             } else {
@@ -232,18 +220,14 @@ final class TreeCacheUpdater<T> implements WatchListener {
             List<Change<T>> changes = tree.change(() -> apply(due));
             scanned = null;
             due.forEach(event -> events.remove());
-            owner.reached(batch.zxid(), changes);
+            owner.reached(changes);
         }
         proceed();
     }
 
     private void apply(List<WatchEvent> due) {
-        Map<String, ScannedZnode> all = scanned;
-        if (all != null) {
-            tree.retain(all.keySet());
-            all.values()
-                    .forEach(znode -> tree.put(
-                            znode.path(), znode.stat().czxid(), znode.stat().mzxid(), znode.data()));
+        if (scanned != null) {
+            tree.replace(scanned);
         }
         due.forEach(this::apply);
     }
@@ -253,12 +237,12 @@ final class TreeCacheUpdater<T> implements WatchListener {
             tree.delete(event.path(), event.zxid());
         } else if (event.node().isPresent()) {
             WatchEvent.Node node = event.node().get();
-            tree.put(event.path(), node.stat().czxid(), node.stat().mzxid(), node.data());
+            tree.put(event.path(), node.stat(), node.data());
         } else {
             Fetched read = fetched.get(event.path());
             if (read != null && read.znode().isPresent()) {
                 Znode znode = read.znode().get();
-                tree.put(event.path(), znode.stat().czxid(), znode.stat().mzxid(), znode.data());
+                tree.put(event.path(), znode.stat(), znode.data());
             }
         }
     }

@@ -92,7 +92,7 @@ class TreeCacheTest {
     }
 
     @Test
-    void itContinuesInTheNextSessionWithoutReadingAgain(GroveClient other, TestMember member) throws Exception {
+    void itReadsAgainInTheNextSession(GroveClient other, TestMember member) throws Exception {
         other.blocking().create("/app/one", data(1), WITH_PARENTS);
         other.blocking().create("/app/two", data(2));
         try (LastingClient client = new LastingClient(() -> scans.of(member.connect()));
@@ -105,7 +105,7 @@ class TreeCacheTest {
 
             await().atMost(SOON).until(() -> cache.values().equals(Map.of("/app/one", 11)));
             assertThat(client.client()).isNotSameAs(first);
-            assertThat(scans.count()).isEqualTo(1);
+            assertThat(scans.count()).isEqualTo(2);
         }
     }
 
