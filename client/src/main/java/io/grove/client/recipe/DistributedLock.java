@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 
 /**
  * A lock that at most one client holds, granted in the order of the requests. Each contender has an ephemeral
@@ -29,6 +30,9 @@ import java.util.concurrent.TimeoutException;
  * the znodes of the session.
  */
 public final class DistributedLock {
+    /** How long an attempt without waiting time waits for the ensemble. */
+    private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     private final GroveClient client;
     private final String path;
     private final Claim claim;
@@ -124,17 +128,18 @@ public final class DistributedLock {
     }
 
     /**
-     * The same as {@link #acquire}, but returns empty when the lock was not free in time. Zero is not enough for a free
-     * lock either, since to take it needs a write.
+     * The same as {@link #acquire}, but returns empty when the lock was not free in time. A limit of zero or
+     * less takes the lock if it is free, and waits up to 10 s for the ensemble's answer.
      */
     public Optional<Held> tryAcquire(Duration limit) throws InterruptedException {
         if (client.onCallbackThread()) {
             throw new IllegalStateException("called on the callback thread, which would deadlock");
         }
         long limitNanos = TimeUnit.NANOSECONDS.convert(limit); // Converted first, because it refuses null.
-        CompletableFuture<Held> acquisition = acquireAsync();
         try {
-            return Optional.of(await(acquisition, limitNanos));
+            return limitNanos > 0
+                    ? Optional.of(await(acquireAsync(), limitNanos, Held::close))
+                    : await(tryAcquireAsync(), ANSWER_NANOS, held -> held.ifPresent(Held::close));
         } catch (TimeoutException e) {
             return Optional.empty();
         } catch (ExecutionException e) {
@@ -167,7 +172,7 @@ public final class DistributedLock {
     }
 
     /** Cancels the acquisition unless it returns the lock, even if the lock is granted at the last moment. */
-    private static Held await(CompletableFuture<Held> acquisition, long limitNanos)
+    private static <T> T await(CompletableFuture<T> acquisition, long limitNanos, Consumer<T> release)
             throws InterruptedException, ExecutionException, TimeoutException {
         try {
             return acquisition.get(limitNanos, TimeUnit.NANOSECONDS);
@@ -178,7 +183,7 @@ public final class DistributedLock {
             return acquisition.get();
         } catch (InterruptedException e) {
             if (!acquisition.cancel(false)) {
-                var unused = acquisition.thenAccept(Held::close);
+                var unused = acquisition.thenAccept(release);
             }
             throw e;
         }
@@ -224,7 +229,7 @@ public final class DistributedLock {
 
         /**
          * Completes when the holder has to stop: only a fifth of the session timeout is left of the lease, the session
-         * has ended, the lock is released, or another client has deleted its znode. A move to another member does not
+         * has ended, the lock is released, or its znode is deleted or unreadable. A move to another member does not
          * take so long. After that fifth the library deletes the znode, so that the lock passes on even if the session
          * survives; a later release is harmless. A holder that never calls this method keeps the lock until the lease
          * has run out. Completes once, not always on the callback thread.

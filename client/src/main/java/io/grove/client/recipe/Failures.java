@@ -34,13 +34,6 @@ final class Failures {
         return is(failure, Reason.SESSION_EXPIRED) || is(failure, Reason.CLOSED);
     }
 
-    /** Whether the path is closed, and no role of the client has a grant for it. */
-    static boolean isMissingGrant(Throwable failure) {
-        return cause(failure) instanceof GroveException e
-                && e.reason() == Reason.NO_AUTH
-                && e.metadata().containsKey("closed_path");
-    }
-
     /** Whether the same request can succeed later without a change by a user. */
     static boolean isTemporary(Throwable failure) {
         return cause(failure) instanceof GroveException e

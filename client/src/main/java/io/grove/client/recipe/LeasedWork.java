@@ -24,7 +24,7 @@ final class LeasedWork {
 
     void run(Work work) throws Exception {
         alarm.set();
-        var unused = held.ended().thenRun(this::interrupt);
+        var unused = held.ended().whenComplete((done, failure) -> interrupt());
         try {
             work.run(held);
         } catch (Throwable e) { // An error, too, has to end the guard: it would interrupt what this thread does next.

@@ -254,10 +254,9 @@ final class QueuePlace {
             sessionOver(failure);
         } else if (Failures.is(failure, Reason.NO_NODE)) {
             deleted();
+        } else if (isFirst() && Failures.is(failure, Reason.NO_AUTH)) {
+            abandon(); // This place would not notice the deletion of its znode.
         } else if (Failures.isTemporary(failure) || isFirst()) {
-            if (isFirst() && Failures.isMissingGrant(failure)) {
-                lost.complete(null); // This place would not notice the deletion of its znode.
-            }
             retries.later(this::check);
         } else {
             refuse(failure);

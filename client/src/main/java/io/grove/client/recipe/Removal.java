@@ -54,7 +54,7 @@ final class Removal {
         if (Failures.is(failure, Reason.NO_AUTH) && gone.completeExceptionally(Failures.cause(failure))) {
             LOG.warn("event=delete_retried path={} reason=\"{}\"", created.path(), failure.getMessage());
         }
-        retries.later(this::check);
+        retries.later(Failures.is(failure, Reason.BAD_VERSION) ? this::check : this::begin);
     }
 
     /** The data of the znode may have been set, so that the condition of the deletion no longer holds. */

@@ -187,7 +187,25 @@ class QueuePlaceTest {
         await().until(() -> contenders().isEmpty());
     }
 
+    @Test
+    void aHolderThatMayNotReadItsZnodeGivesUpTheLock() throws Exception {
+        Held held = lock(one);
+        refuse(Request::hasExists, ErrorReason.ERROR_REASON_NO_AUTH);
+
+        two.blocking().set(held.znode(), new byte[1], SetOptions.any());
+
+        assertThat(held.lost()).succeedsWithin(SOON);
+        refuse(request -> false, OVERLOADED);
+        await().until(() -> contenders().isEmpty());
+    }
+
     // ---- Giving up ----
+
+    @Test
+    void aLimitOfZeroTakesOnlyAFreeLock() throws Exception {
+        assertThat(new DistributedLock(two, "/lock").tryAcquire(Duration.ZERO)).isPresent();
+        assertThat(new DistributedLock(one, "/lock").tryAcquire(Duration.ZERO)).isEmpty();
+    }
 
     @Test
     void anInterruptedAcquisitionLeavesNoZnode() throws Exception {
