@@ -30,7 +30,7 @@ public final class LastingClient implements AutoCloseable {
     private final Supplier<GroveClient> connect;
     private final List<Consumer<GroveClient>> setUps = new CopyOnWriteArrayList<>();
     private final Retries retries = new Retries();
-    private final Retries tokenRetries = new Retries();
+    private final Retries openRetries = new Retries();
     private GroveClient current;
     private boolean isRenewing;
     private boolean isClosed;
@@ -130,10 +130,13 @@ public final class LastingClient implements AutoCloseable {
         follow(next);
         var unusedConnected = next.connected().whenComplete((session, failure) -> {
             if (failure == null) {
-                tokenRetries.succeeded();
-            } else if (Failures.is(failure, Reason.TOKEN_EXPIRED) || Failures.is(failure, Reason.TOKEN_UNAVAILABLE)) {
-                // A new client ends without a valid token, but this program has had one, and may get the next.
-                tokenRetries.later(() -> renew(next));
+                openRetries.succeeded();
+            } else if (!Failures.isSessionOver(failure) && !Failures.is(failure, Reason.AUTH_FAILED)) {
+                // A new client gives up on a token or TLS problem, but this configuration has worked before.
+                LOG.warn(
+                        "event=session_not_renewed reason=\"{}\"",
+                        Failures.cause(failure).getMessage());
+                openRetries.later(() -> renew(next));
             }
         });
     }
