@@ -36,6 +36,7 @@ final class ChildrenWatch<T> implements WatchListener {
     private final Function<WatchListener, CompletableFuture<Watch>> add;
     private final AtomicReference<Watch> present = new AtomicReference<>();
     private volatile boolean removed;
+    private volatile @Nullable T passed;
 
     ChildrenWatch(
             Function<WatchListener, CompletableFuture<Watch>> add,
@@ -85,40 +86,33 @@ final class ChildrenWatch<T> implements WatchListener {
 
     private void changed() {
         if (changes.getAndIncrement() == 0) {
-            read(null);
+            read();
         }
     }
 
     /**
      * A change during a read causes another read: its event may follow the answer, and still arrive before this thread
      * has seen that answer.
-     *
-     * @param passed the value of the read just before, which the listener does not get again
      */
-    private void read(@Nullable T passed) {
+    private void read() {
         long covered = changes.get();
         var unused = reading.get().whenComplete((value, failure) -> {
             if (failure == null) {
                 retries.succeeded();
-                if (!value.equals(passed)) {
-                    pass(value);
+                if (!removed && !value.equals(passed)) {
+                    passed = value;
+                    ProgramCode.run(() -> listener.accept(value));
                 }
                 if (!changes.compareAndSet(covered, 0)) {
-                    read(value);
+                    read();
                 }
             } else if (!removed && !Failures.isSessionOver(failure)) {
                 if (!Failures.isTemporary(failure)) {
                     LOG.warn("event=children_not_read reason=\"{}\"", failure.getMessage());
                 }
-                retries.later(() -> read(passed));
+                retries.later(this::read);
             }
         });
-    }
-
-    private void pass(T value) {
-        if (!removed) {
-            ProgramCode.run(() -> listener.accept(value));
-        }
     }
 
     private final class Removable implements Watch {

@@ -28,6 +28,10 @@ final class Delays {
                 .execute(() -> begin(task));
     }
 
+    static CompletableFuture<Void> pause(long delayMs) {
+        return CompletableFuture.runAsync(() -> {}, task -> run(delayMs, task));
+    }
+
     private static void begin(Runnable task) {
         try {
             THREADS.execute(task);

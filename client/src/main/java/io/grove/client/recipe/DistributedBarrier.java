@@ -1,7 +1,7 @@
 package io.grove.client.recipe;
 
-import io.grove.client.CreateMode;
 import io.grove.client.GroveClient;
+import io.grove.client.OperationResult.Created;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -18,27 +18,24 @@ public final class DistributedBarrier {
      * @param parties how many have to be there, at least 1
      */
     public DistributedBarrier(GroveClient client, String path, int parties) {
-        this.client = client.patient();
+        this.client = client;
         this.gate = new Gate(client, path, parties);
     }
 
     /**
-     * Arrives; completes when all are there. Cancelling the future leaves again. Fails with NODE_EXISTS when another
-     * party of this name is there, and with SESSION_EXPIRED or CLOSED when the session ends before.
+     * Arrives; completes when all are there. Cancelling the future leaves again. Waits for a name that is
+     * taken like {@link GroupMembership#join}. Fails with SESSION_EXPIRED or CLOSED when the session ends before.
      *
      * @param party the name of this party, without {@code /}
      */
     public CompletableFuture<Void> arrive(String party) {
         CompletableFuture<Void> opened = gate.opened();
-        var unused = gate.mark(party, CreateMode.EPHEMERAL).whenComplete((created, failure) -> {
-            if (failure != null) {
-                opened.completeExceptionally(Failures.cause(failure));
-            } else {
-                // It has passed, or has given up.
-                var unusedEnd = opened.whenComplete(
-                        (done, end) -> new Removal(client, created, new CompletableFuture<>()).begin());
-            }
-        });
+        CompletableFuture<Created> marked = new NamedEphemeral(client, gate.mark(party)).create(null, mark -> mark);
+        var unused = marked.thenCompose(mark -> gate.openIfComplete())
+                .exceptionally(failure -> opened.completeExceptionally(Failures.cause(failure)));
+        var unusedEnd = opened.handle((done, end) -> marked.cancel(false)) // It has passed, or has given up.
+                .thenCompose(isCancelled -> marked)
+                .thenAccept(mark -> new Removal(client.patient(), mark, new CompletableFuture<>()).begin());
         return opened;
     }
 }

@@ -1,6 +1,5 @@
 package io.grove.client.recipe;
 
-import io.grove.client.CreateMode;
 import io.grove.client.GroveClient;
 import java.util.concurrent.CompletableFuture;
 
@@ -27,7 +26,7 @@ public final class DistributedLatch {
      * @param party its name, without {@code /}
      */
     public CompletableFuture<Void> report(String party) {
-        return gate.mark(party, CreateMode.PERSISTENT).thenApply(created -> null);
+        return gate.report(party).thenApply(isOpen -> null);
     }
 
     /** Completes when the latch is open. Fails with SESSION_EXPIRED or CLOSED when the session ends before. */

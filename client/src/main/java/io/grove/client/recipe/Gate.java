@@ -1,6 +1,5 @@
 package io.grove.client.recipe;
 
-import io.grove.client.CreateMode;
 import io.grove.client.CreateOptions;
 import io.grove.client.CreateParents;
 import io.grove.client.GroveClient;
@@ -8,7 +7,6 @@ import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
 import io.grove.client.IfExists;
 import io.grove.client.Operation;
-import io.grove.client.OperationResult.Created;
 import io.grove.client.ReadOptions;
 import io.grove.client.Stat;
 import io.grove.client.WatchEvent;
@@ -32,6 +30,10 @@ final class Gate {
     private static final WatchOptions CREATIONS =
             WatchOptions.all().ofTypes(Set.of(WatchEvent.Type.CREATED)).toDepth(2);
 
+    /** Creates a persistent znode with its parents, unless it exists. */
+    static final CreateOptions IF_MISSING =
+            CreateOptions.persistent().withParents(CreateParents.PERSISTENT).ifExists(IfExists.KEEP);
+
     private final GroveClient client;
     private final String path;
     private final int parties;
@@ -45,26 +47,18 @@ final class Gate {
         this.parties = parties;
     }
 
-    /**
-     * Leaves a mark. A persistent one may be there already; an ephemeral one may not, and it is deleted again when the
-     * rest fails.
-     */
-    CompletableFuture<Created> mark(String name, CreateMode mode) {
-        CreateOptions options = new CreateOptions(mode)
-                .withParents(CreateParents.PERSISTENT)
-                .ifExists(mode == CreateMode.PERSISTENT ? IfExists.KEEP : IfExists.FAIL);
-        return client.create(marks() + "/" + name, null, options)
-                .thenCompose(created -> openIfComplete()
-                        .whenComplete((isOpen, failure) -> {
-                            if (failure != null && mode == CreateMode.EPHEMERAL) {
-                                new Removal(client, created, new CompletableFuture<>()).begin();
-                            }
-                        })
-                        .thenApply(isOpen -> created));
+    /** The path of the znode that a party creates. */
+    String mark(String party) {
+        return marks() + "/" + party;
+    }
+
+    /** Leaves a persistent mark, unless it is there already. */
+    CompletableFuture<Boolean> report(String party) {
+        return client.create(mark(party), null, IF_MISSING).thenCompose(created -> openIfComplete());
     }
 
     /** Completes with whether all parties were there. */
-    private CompletableFuture<Boolean> openIfComplete() {
+    CompletableFuture<Boolean> openIfComplete() {
         return client.exists(marks(), ReadOptions.session())
                 .thenCompose(marks -> marks.stat()
                         .filter(stat -> stat.numChildren() >= parties)
@@ -83,9 +77,7 @@ final class Gate {
     /** A gate that was deleted since its marks were counted stays closed for its next use. */
     private CompletableFuture<Boolean> open(Stat counted) {
         return client.commit(List.of(
-                        Operation.checkMzxid(marks(), counted.mzxid()),
-                        Operation.create(
-                                door(), null, CreateOptions.persistent().ifExists(IfExists.KEEP))))
+                        Operation.checkMzxid(marks(), counted.mzxid()), Operation.create(door(), null, IF_MISSING)))
                 .thenApply(opened -> true)
                 .exceptionally(failure ->
                         Failures.is(failure, Reason.BAD_VERSION) || Failures.without(Reason.NO_NODE, failure, true));

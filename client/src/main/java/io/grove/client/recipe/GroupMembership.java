@@ -1,28 +1,26 @@
 package io.grove.client.recipe;
 
-import io.grove.client.CreateOptions;
-import io.grove.client.CreateParents;
-import io.grove.client.DeleteOptions;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException.Reason;
-import io.grove.client.IfExists;
-import io.grove.client.OperationResult;
 import io.grove.client.ReadOptions;
 import io.grove.client.Watch;
 import io.grove.client.WatchMode;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A group of named members, each an ephemeral znode: when a member leaves or its session ends, its znode is deleted.
  * Thread-safe.
  *
- * <p>{@link #join}, {@link #leave} and {@link #watch} survive lost connections, ensembles without a majority and
- * overload, as long as the session lives, so that their outcome is always known. A caller that stops waiting for a
- * {@code join} calls {@code leave}, which takes effect after it.
+ * <p>{@link #join}, {@link #leave} and {@link #watch} survive lost connections and ensembles without a majority, as
+ * long as the session lives. A client's joins and leaves of one name take effect in the order of the calls.
  */
 public final class GroupMembership {
+    private static final Logger LOG = LoggerFactory.getLogger(GroupMembership.class);
+
     private final GroveClient client;
     private final String path;
 
@@ -38,24 +36,25 @@ public final class GroupMembership {
     }
 
     /**
-     * Joins with this name, until {@link #leave} or the end of the session. Errors: NODE_EXISTS when another member has
-     * the name.
+     * Joins with this name, until {@link #leave} or the end of the session. If another session has the name, waits for
+     * at most twice the session timeout plus 2 s, or until {@code leave} or a cancellation. Fails with NODE_EXISTS
+     * after the wait, and at once for a persistent znode or a member of this session. Failures are also logged.
      *
      * @param data what others can read about the member
      */
     public CompletableFuture<Void> join(String name, byte[] data) {
-        return client.patient()
-                .create(path + "/" + name, data, CreateOptions.ephemeral().withParents(CreateParents.PERSISTENT))
-                .thenApply(created -> null);
+        CompletableFuture<Void> joined = new NamedEphemeral(client, path + "/" + name).create(data, created -> null);
+        var unused = joined.whenComplete((done, failure) -> {
+            if (failure != null && !joined.isCancelled() && !Failures.isSessionOver(failure)) {
+                LOG.warn("event=group_not_joined path={} name={} reason=\"{}\"", path, name, failure.getMessage());
+            }
+        });
+        return joined;
     }
 
-    /** Leaves; harmless when there is no such member. */
+    /** Leaves. Does nothing if there is no such member, or if the member belongs to another session. */
     public CompletableFuture<Void> leave(String name) {
-        return client.patient()
-                .delete(path + "/" + name, DeleteOptions.any())
-                .thenApply(deleted -> true)
-                .exceptionally(failure -> Failures.without(Reason.NO_NODE, failure, false))
-                .thenApply(wasMember -> null);
+        return new NamedEphemeral(client, path + "/" + name).delete();
     }
 
     /** The names of the current members, sorted. */
@@ -70,19 +69,16 @@ public final class GroupMembership {
     }
 
     /**
-     * Passes the current members to the listener, and again after every change. Several quick changes may lead to one
-     * call; the last call always has the latest state. Ends with the session, or when the watch is removed. Exceptions
-     * of the listener are logged.
+     * Passes the current members to the listener, and again whenever the list changes. Several quick changes may lead
+     * to one call; the last call always has the latest state. Needs no write permission. Ends with the session, or when
+     * the watch is removed. Exceptions of the listener are logged.
      */
     public CompletableFuture<Watch> watch(Consumer<List<String>> listener) {
         GroveClient patient = client.patient();
         ChildrenWatch<List<String>> watch = new ChildrenWatch<>(
                 changes -> patient.addWatch(path, WatchMode.PERSISTENT, changes), () -> members(patient), listener);
-        return ensureGroup(patient).thenCompose(done -> watch.begin());
-    }
-
-    private CompletableFuture<OperationResult.Created> ensureGroup(GroveClient patient) {
-        return patient.create(
-                path, null, CreateOptions.persistent().ifExists(IfExists.KEEP).withParents(CreateParents.PERSISTENT));
+        return patient.create(path, null, Gate.IF_MISSING)
+                .handle((created, failure) -> failure == null || Failures.without(Reason.NO_AUTH, failure, true))
+                .thenCompose(done -> watch.begin());
     }
 }

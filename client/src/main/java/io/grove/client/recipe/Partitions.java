@@ -77,7 +77,7 @@ public final class Partitions implements AutoCloseable {
         this.watch = joined.thenCompose(done -> group.watch(this::assign));
     }
 
-    /** Completes when this member has joined. Fails with NODE_EXISTS when another one has its name. */
+    /** Completes when this member has joined. Waits for its name, and fails, like {@link GroupMembership#join}. */
     public CompletableFuture<Void> joined() {
         return watch.thenApply(watching -> null);
     }
@@ -121,6 +121,7 @@ public final class Partitions implements AutoCloseable {
         client.removeSessionListener(sessionListener);
         last.forEach(Share::end);
         var unusedWatch = watch.thenCompose(Watch::remove);
+        joined.cancel(false);
         var unusedLeft = joined.thenCompose(done -> group.leave(member));
     }
 

@@ -6,7 +6,6 @@ import io.grove.client.DeleteOptions;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
-import io.grove.client.IfExists;
 import io.grove.client.ListOptions;
 import io.grove.client.ListOptions.Detail;
 import io.grove.client.Operation;
@@ -129,12 +128,10 @@ public final class WorkQueue {
     public CompletableFuture<Task> take() {
         CompletableFuture<Task> taken = new CompletableFuture<>();
         Taking taking = new Taking(taken);
-        CreateOptions ifMissing =
-                CreateOptions.persistent().withParents(CreateParents.PERSISTENT).ifExists(IfExists.KEEP);
         WatchOptions changes = WatchOptions.all()
                 .ofTypes(Set.of(WatchEvent.Type.CREATED, WatchEvent.Type.DELETED))
                 .toDepth(2);
-        var unused = client.create(path, null, ifMissing)
+        var unused = client.create(path, null, Gate.IF_MISSING)
                 .thenCompose(created -> client.addWatch(path, WatchMode.PERSISTENT_RECURSIVE, changes, taking))
                 .whenComplete((watch, failure) -> {
                     if (failure != null) {

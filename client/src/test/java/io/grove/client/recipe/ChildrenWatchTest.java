@@ -34,6 +34,7 @@ class ChildrenWatchTest {
         later.addAll(List.of("b", "b", "c"));
 
         watch.changed(EVENT);
+        watch.changed(EVENT);
 
         assertThat(passed).containsExactly("a", "b", "c");
     }

@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.grove.api.v1.ErrorReason;
 import io.grove.api.v1.Request;
+import io.grove.client.CreateOptions;
+import io.grove.client.CreateParents;
 import io.grove.client.GroveClient;
 import io.grove.client.SetOptions;
 import io.grove.client.Watch;
@@ -92,6 +94,77 @@ class GroupMembershipTest {
 
         assertThat(group.members()).succeedsWithin(SOON).isEqualTo(List.of("b", "c"));
         assertThat(seen).containsExactly(List.of());
+    }
+
+    /** Starts to join under a name that is taken, and returns when the ensemble has rejected the first attempt. */
+    private CompletableFuture<Void> waitingJoin(String name) throws Exception {
+        join(others, name);
+        CompletableFuture<Void> joined = group.join(name, new byte[0]);
+        client.patient().blocking().sync();
+        assertThat(joined).isNotDone();
+        return joined;
+    }
+
+    @Test
+    void aJoinWaitsForThePredecessor() throws Exception {
+        CompletableFuture<Void> joined = waitingJoin("a");
+
+        others.leave("a").get(20, TimeUnit.SECONDS);
+
+        assertThat(joined).succeedsWithin(SOON);
+    }
+
+    @Test
+    void aLeaveEndsTheWaitAndKeepsTheMemberOfAnotherSession() throws Exception {
+        CompletableFuture<Void> joined = waitingJoin("a");
+
+        assertThat(new GroupMembership(client, "/group").leave("a")).succeedsWithin(Duration.ofSeconds(10));
+
+        assertThat(joined).isCompletedExceptionally();
+        assertThat(group.members()).succeedsWithin(SOON).isEqualTo(List.of("a"));
+    }
+
+    @Test
+    void aJoinThatIsCanceledInFlightLeavesNoMember() throws Exception {
+        clients.ensemble.hold();
+        group.join("a", new byte[0]).cancel(false);
+        clients.ensemble.release();
+
+        assertThat(group.join("a", new byte[0])).succeedsWithin(SOON);
+    }
+
+    @Test
+    void aJoinRightAfterALeaveTakesEffectAfterIt() throws Exception {
+        join(group, "a");
+        clients.ensemble.hold();
+        CompletableFuture<Void> left = group.leave("a");
+        CompletableFuture<Void> joined = group.join("a", new byte[0]);
+        clients.ensemble.release();
+
+        assertThat(CompletableFuture.allOf(left, joined)).succeedsWithin(SOON);
+        assertThat(others.members()).succeedsWithin(SOON).isEqualTo(List.of("a"));
+    }
+
+    @Test
+    void aPersistentZnodeFailsAJoinWithoutWaiting() throws Exception {
+        client.patient()
+                .blocking()
+                .create("/group/a", null, CreateOptions.persistent().withParents(CreateParents.PERSISTENT));
+
+        assertThat(group.join("a", new byte[0]))
+                .failsWithin(Duration.ofSeconds(10))
+                .withThrowableThat()
+                .withMessageContaining("/group/a exists");
+    }
+
+    @Test
+    void anObserverNeedsNoWritePermission() throws Exception {
+        join(others, "b");
+        clients.ensemble.refuse(request -> request.hasCreate() ? ErrorReason.ERROR_REASON_NO_AUTH : null);
+
+        group.watch(seen::add).get(20, TimeUnit.SECONDS);
+
+        awaitSeen("b");
     }
 
     @Test

@@ -254,7 +254,12 @@ class RecipesTest {
     void aNameCanBeTakenOnce() throws Exception {
         new GroupMembership(one, "/group").join("a", new byte[0]).get(20, TimeUnit.SECONDS);
 
-        assertThat(new GroupMembership(two, "/group").join("a", new byte[0])).failsWithin(SOON);
+        GroveClient twin = clients.connect(config -> config.withSessionTimeout(Duration.ofSeconds(1)));
+
+        assertThat(new GroupMembership(twin, "/group").join("a", new byte[0]))
+                .failsWithin(SOON)
+                .withThrowableThat()
+                .withMessageContaining("/group/a exists");
     }
 
     private static <T> T last(List<T> list) {

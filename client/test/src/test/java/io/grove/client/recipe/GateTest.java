@@ -50,6 +50,21 @@ class GateTest {
     }
 
     @Test
+    void aRestartedPartyTakesOverItsName(GroveClient old, GroveClient restarted, GroveClient other, TestMember member)
+            throws Exception {
+        CompletableFuture<Void> dead = new DistributedBarrier(old, "/start", 2).arrive("a");
+        old.blocking().sync();
+        CompletableFuture<Void> arrived = new DistributedBarrier(restarted, "/start", 2).arrive("a");
+        restarted.blocking().sync();
+
+        member.endSession(old);
+
+        assertThat(dead).failsWithin(SOON);
+        assertThat(new DistributedBarrier(other, "/start", 2).arrive("b")).succeedsWithin(SOON);
+        assertThat(arrived).succeedsWithin(SOON);
+    }
+
+    @Test
     void aBarrierWaitsForThoseThatAreStillThere(GroveClient one, GroveClient two, GroveClient three, TestMember member)
             throws Exception {
         CompletableFuture<Void> dead = new DistributedBarrier(one, "/start", 2).arrive("a");
