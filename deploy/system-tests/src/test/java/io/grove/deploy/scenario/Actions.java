@@ -9,81 +9,81 @@ import io.grove.client.recipe.DistributedLock;
 import io.grove.client.recipe.DistributedReadWriteLock;
 import io.grove.client.recipe.DistributedSemaphore;
 import io.grove.client.recipe.GroupMembership;
-import io.grove.client.recipe.LastingClient;
+import io.grove.client.recipe.LastingEphemeral;
 import io.grove.client.recipe.LeaderElection;
 import io.grove.client.recipe.TreeCache;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 
 /** All actions but requests, made with the public client. */
 final class Actions {
     private final Map<String, WatchLog> watches = new HashMap<>();
-    private final Map<String, Supplier<CompletableFuture<Void>>> held = new ConcurrentHashMap<>();
+    private final Map<String, Holding> held = new ConcurrentHashMap<>();
+    private final Map<Named, DistributedLock> sharedLocks = new HashMap<>();
 
-    /** The present states of caches and followed elections, by their names. */
+    /** The memberships that lasting clients renew, each with a token of the step that joined. */
+    private final Map<Named, Object> memberships = new ConcurrentHashMap<>();
+
+    /** The present states of caches, followed elections and observed groups, by their names. */
     private final Map<String, Supplier<Value>> states = new HashMap<>();
 
-    Value state(String name) {
-        return states.get(name).get();
+    /** A lock, permit or leadership. */
+    private record Holding(
+            Supplier<CompletableFuture<Void>> release,
+            Supplier<CompletableFuture<Void>> lost,
+            BooleanSupplier isHeld) {}
+
+    /** A name that belongs to one client. */
+    private record Named(Object client, String name) {}
+
+    CompletableFuture<Value> take(ScenarioClient client, String action, Value argument, Struct step) throws Exception {
+        String name = argument.getStringValue();
+        Struct arguments = argument.getStructValue();
+        return switch (action) {
+            case "close" -> nothing(client.closeAsync());
+            case "watch" -> watch(client.current(), arguments);
+            case "events" ->
+                CompletableFuture.completedFuture(watches.get(name)
+                        .next(step.getFieldsOrThrow("result").getListValue().getValuesCount()));
+            case "lock" -> lock(client.current(), arguments, step.containsFields("begin"));
+            case "elect", "leader" -> election(client.current(), action, arguments);
+            case "release" -> nothing(held.get(name).release().get());
+            case "lost" -> nothing(held.get(name).lost().get());
+            case "holds" ->
+                CompletableFuture.completedFuture(
+                        Json.object("held", Json.bool(held.get(name).isHeld().getAsBoolean())));
+            case "follow" -> follow(client, arguments);
+            case "observe" -> observe(client, arguments);
+            case "cache" -> cache(client, arguments);
+            case "leads", "observed", "cached" ->
+                CompletableFuture.completedFuture(states.get(name).get());
+            case "keep" -> keep(client, arguments);
+            case "count" -> count(client.current(), arguments);
+            case "join", "leave", "members" -> group(client, action, arguments);
+            default -> throw new IllegalArgumentException("unknown action: " + action);
+        };
     }
 
-    CompletableFuture<Value> take(GroveClient client, Struct step, UnaryOperator<Value> variables) throws Exception {
-        if (step.containsFields("events")) {
-            int count = step.getFieldsOrThrow("result").getListValue().getValuesCount();
-            return CompletableFuture.completedFuture(
-                    watches.get(Json.string(step, "events")).next(count));
-        }
-        if (step.containsFields("release")) {
-            return nothing(held.remove(Json.string(step, "release")).get());
-        }
-        for (Map.Entry<String, Value> field : step.getFieldsMap().entrySet()) {
-            Struct arguments = variables.apply(field.getValue()).getStructValue();
-            switch (field.getKey()) {
-                case "open" -> {
-                    return CompletableFuture.completedFuture(Json.NULL);
-                }
-                case "close" -> {
-                    return nothing(client.closeAsync());
-                }
-                case "watch" -> {
-                    return watch(client, arguments);
-                }
-                case "lock" -> {
-                    return lock(client, arguments);
-                }
-                case "elect", "leader" -> {
-                    return election(client, field.getKey(), arguments);
-                }
-                case "follow" -> {
-                    return follow(client, arguments);
-                }
-                case "cache" -> {
-                    return cache(client, arguments);
-                }
-                case "count" -> {
-                    return count(client, arguments);
-                }
-                case "join", "leave", "members" -> {
-                    return group(client, field.getKey(), arguments);
-                }
-                default -> {
-                    // The name of the client, or what is expected.
-                }
-            }
-        }
-        throw new IllegalArgumentException("no known action: " + step);
+    private static CompletableFuture<Value> nothing(CompletableFuture<?> call) {
+        return result(call, unused -> Json.NULL);
     }
 
-    private static CompletableFuture<Value> nothing(CompletableFuture<Void> done) {
-        return done.thenApply(unused -> Json.NULL);
+    /** Converts the result of a call. Canceling the returned future cancels the call. */
+    private static <T> CompletableFuture<Value> result(CompletableFuture<T> call, Function<T, Value> json) {
+        CompletableFuture<Value> result = call.thenApply(json);
+        var unused = result.whenComplete((value, failure) -> call.cancel(true));
+        return result;
     }
 
     private CompletableFuture<Value> watch(GroveClient client, Struct arguments) {
@@ -94,16 +94,28 @@ final class Actions {
                 .thenApply(watch -> Json.NULL);
     }
 
-    private CompletableFuture<Value> lock(GroveClient client, Struct arguments) throws InterruptedException {
-        DistributedLock lock = lockOf(client, arguments);
+    private CompletableFuture<Value> lock(GroveClient client, Struct arguments, boolean isBegun)
+            throws InterruptedException {
+        DistributedLock lock = arguments.containsFields("object")
+                ? sharedLocks.computeIfAbsent(
+                        new Named(client, Json.string(arguments, "object")), unused -> lockOf(client, arguments))
+                : lockOf(client, arguments);
         String name = Json.string(arguments, "as");
         if (!arguments.containsFields("timeoutMs")) {
-            return lock.acquireAsync().thenApply(got -> hold(name, got));
+            return result(inNewThread(lock::acquireAsync), got -> hold(name, got));
         }
-        long limit = (long) arguments.getFieldsOrThrow("timeoutMs").getNumberValue();
-        return (limit == 0 ? lock.tryAcquireAsync().join() : lock.tryAcquire(Duration.ofMillis(limit)))
+        int limitMs = Json.number(arguments, "timeoutMs");
+        if (isBegun && limitMs > 0) {
+            return result(lock.acquireAsync().orTimeout(limitMs, TimeUnit.MILLISECONDS), got -> hold(name, got));
+        }
+        return lock.tryAcquire(Duration.ofMillis(limitMs))
                 .map(got -> CompletableFuture.completedFuture(hold(name, got)))
                 .orElseGet(() -> CompletableFuture.failedFuture(new TimeoutException()));
+    }
+
+    private static <T> T inNewThread(Supplier<T> call) {
+        return CompletableFuture.supplyAsync(call, task -> new Thread(task).start())
+                .join();
     }
 
     private static DistributedLock lockOf(GroveClient client, Struct arguments) {
@@ -119,18 +131,31 @@ final class Actions {
         };
     }
 
-    private CompletableFuture<Value> follow(GroveClient client, Struct arguments) {
+    private CompletableFuture<Value> follow(ScenarioClient client, Struct arguments) {
         AtomicReference<Value> last = new AtomicReference<>(Json.NULL);
         states.put(Json.string(arguments, "as"), last::get);
-        return new LeaderElection(client, Json.string(arguments, "path"), new byte[0])
-                .watch(leader -> last.set(Json.object("name", Json.bytes(leader.orElse(null)))))
-                .thenApply(watch -> Json.NULL);
+        return nothing(client.inEachSession(
+                session -> new LeaderElection(session, Json.string(arguments, "path"), new byte[0])
+                        .watch(leader -> last.set(Json.object("name", Json.bytes(leader.orElse(null))))),
+                () -> true));
     }
 
-    /** The cache ends with the session of the client. */
-    private CompletableFuture<Value> cache(GroveClient client, Struct arguments) {
-        TreeCache<Value> cache =
-                new TreeCache<>(new LastingClient(() -> client), Json.string(arguments, "path"), Json::bytes);
+    private CompletableFuture<Value> observe(ScenarioClient client, Struct arguments) {
+        AtomicReference<Value> last = new AtomicReference<>(Json.NULL);
+        states.put(Json.string(arguments, "as"), last::get);
+        return nothing(client.inEachSession(
+                session -> new GroupMembership(session, Json.string(arguments, "path"))
+                        .watch(names -> last.set(members(names))),
+                () -> true));
+    }
+
+    private static CompletableFuture<Value> keep(ScenarioClient client, Struct arguments) {
+        byte[] data = Base64.getDecoder().decode(Json.string(arguments, "data"));
+        return nothing(new LastingEphemeral(client.sessions(), Json.string(arguments, "path"), data).created());
+    }
+
+    private CompletableFuture<Value> cache(ScenarioClient client, Struct arguments) {
+        TreeCache<Value> cache = new TreeCache<>(client.sessions(), Json.string(arguments, "path"), Json::bytes);
         states.put(
                 Json.string(arguments, "as"),
                 () -> Json.object(
@@ -153,7 +178,7 @@ final class Actions {
     }
 
     private Value hold(String name, DistributedLock.Held lock) {
-        held.put(name, lock::release);
+        held.put(name, new Holding(lock::release, lock::lost, lock::isCertain));
         return place(lock.znode(), lock.fencingToken());
     }
 
@@ -170,23 +195,41 @@ final class Actions {
         if (action.equals("leader")) {
             return election.leader().thenApply(leader -> Json.object("name", Json.bytes(leader.orElse(null))));
         }
-        return election.campaign().thenApply(leadership -> {
-            held.put(Json.string(arguments, "as"), leadership::resign);
+        return result(election.campaign(), leadership -> {
+            held.put(
+                    Json.string(arguments, "as"),
+                    new Holding(leadership::resign, leadership::lost, leadership::isCertain));
             return place(leadership.znode(), leadership.fencingToken());
         });
     }
 
-    private static CompletableFuture<Value> group(GroveClient client, String action, Struct arguments) {
-        GroupMembership group = new GroupMembership(client, Json.string(arguments, "path"));
+    private CompletableFuture<Value> group(ScenarioClient client, String action, Struct arguments) {
+        String path = Json.string(arguments, "path");
         String name = Json.string(arguments, "name");
-        return switch (action) {
-            case "join" -> nothing(group.join(name, new byte[0]));
-            case "leave" -> nothing(group.leave(name));
-            default ->
-                group.members()
-                        .thenApply(members -> Json.object(
-                                "members",
-                                Json.list(members.stream().map(Json::text).toList())));
-        };
+        Named member = new Named(client, path + "/" + name);
+        if (action.equals("members")) {
+            return new GroupMembership(client.current(), path).members().thenApply(Actions::members);
+        }
+        if (action.equals("leave")) {
+            memberships.remove(member);
+            return nothing(new GroupMembership(client.current(), path).leave(name));
+        }
+        Object token = new Object();
+        if (memberships.putIfAbsent(member, token) != null) {
+            return nothing(new GroupMembership(client.current(), path).join(name, new byte[0]));
+        }
+        CompletableFuture<Void> joined = client.inEachSession(
+                session -> new GroupMembership(session, path).join(name, new byte[0]),
+                () -> token.equals(memberships.get(member)));
+        var unused = joined.whenComplete((done, failure) -> {
+            if (failure != null) {
+                memberships.remove(member, token);
+            }
+        });
+        return nothing(joined);
+    }
+
+    private static Value members(List<String> names) {
+        return Json.object("members", Json.list(names.stream().map(Json::text).toList()));
     }
 }

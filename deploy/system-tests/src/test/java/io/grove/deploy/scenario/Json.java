@@ -39,9 +39,12 @@ final class Json {
         return parse(print(message));
     }
 
-    private static String print(MessageOrBuilder message) {
+    static String print(MessageOrBuilder message) {
         try {
-            return JsonFormat.printer().alwaysPrintFieldsWithNoPresence().print(message);
+            return JsonFormat.printer()
+                    .alwaysPrintFieldsWithNoPresence()
+                    .omittingInsignificantWhitespace()
+                    .print(message);
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalArgumentException(e);
         }
@@ -67,6 +70,18 @@ final class Json {
 
     static Value bytes(byte @Nullable [] bytes) {
         return bytes == null ? NULL : text(Base64.getEncoder().encodeToString(bytes));
+    }
+
+    static Value bool(boolean value) {
+        return Value.newBuilder().setBoolValue(value).build();
+    }
+
+    static boolean flag(Struct json, String field) {
+        return json.getFieldsOrDefault(field, NULL).getBoolValue();
+    }
+
+    static int number(Struct json, String field) {
+        return (int) json.getFieldsOrThrow(field).getNumberValue();
     }
 
     static String string(Struct json, String field) {

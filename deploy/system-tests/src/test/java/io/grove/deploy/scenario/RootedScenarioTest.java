@@ -37,12 +37,12 @@ class RootedScenarioTest {
     }
 
     static List<String> files() throws IOException {
-        return ScenarioPlayer.files().stream()
+        return ScenarioPlayer.files(ScenarioPlayer.SCENARIOS).stream()
                 .filter(name -> !name.contains("leader-killed"))
                 .toList();
     }
 
-    @ParameterizedTest
+    @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("files")
     void theJavaClientPlays(String file) throws Exception {
         ClientConfig config = ClientConfig.of("127.0.0.1:" + ensemble.clientPort("m1") + "/" + file);

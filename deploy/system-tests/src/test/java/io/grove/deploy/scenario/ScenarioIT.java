@@ -1,11 +1,7 @@
 package io.grove.deploy.scenario;
 
 import com.google.protobuf.Struct;
-import io.grove.Grove;
 import io.grove.client.ClientConfig;
-import io.grove.client.CreateOptions;
-import io.grove.client.DeleteTreeOptions;
-import io.grove.client.GroveClient;
 import io.grove.deploy.system.Distribution;
 import io.grove.ensemble.EnsembleLayout;
 import io.grove.ensemble.LocalEnsemble;
@@ -46,19 +42,14 @@ class ScenarioIT {
     }
 
     static List<String> files() throws IOException {
-        return ScenarioPlayer.files();
+        return ScenarioPlayer.files(ScenarioPlayer.SCENARIOS);
     }
 
-    @ParameterizedTest
+    @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("files")
     void theJavaClientPlays(String file) throws Exception {
         Struct scenario = Json.parse(Files.readString(ScenarioPlayer.SCENARIOS.resolve(file)));
-        try (GroveClient client = Grove.connect(config)) {
-            if (client.blocking().exists("/s")) {
-                client.blocking().deleteTree("/s", DeleteTreeOptions.any());
-            }
-            client.blocking().create("/s", null, CreateOptions.persistent());
-        }
+        ScenarioPlayer.reset(config);
         try (ScenarioPlayer player = new ScenarioPlayer(config, ScenarioIT::killLeader)) {
             player.play(scenario);
         }

@@ -7,9 +7,11 @@ import com.google.protobuf.Struct;
 import com.google.protobuf.Value;
 import io.grove.Grove;
 import io.grove.client.ClientConfig;
-import io.grove.client.Credential;
+import io.grove.client.CreateOptions;
+import io.grove.client.DeleteTreeOptions;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
+import io.grove.client.SessionState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,11 +19,14 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
+import org.awaitility.core.ThrowingRunnable;
+import org.jspecify.annotations.Nullable;
 
 /** Takes the steps of one scenario, as the README there defines them. */
 final class ScenarioPlayer implements AutoCloseable {
@@ -29,10 +34,24 @@ final class ScenarioPlayer implements AutoCloseable {
 
     private static final int STEP_SECONDS = 60;
 
+    /** The keys of a step besides its one action. */
+    private static final Set<String> MODIFIERS = Set.of(
+            "client",
+            "begin",
+            "times",
+            "duringKill",
+            "eventually",
+            "result",
+            "error",
+            "failedOperation",
+            "message",
+            "mayBeApplied");
+
     private final ClientConfig config;
     private final Runnable killLeader;
+    private final @Nullable FaultyLink link;
     private final Variables variables = new Variables();
-    private final Map<String, GroveClient> clients = new HashMap<>();
+    private final Map<String, ScenarioClient> clients = new HashMap<>();
     private final Map<String, Begun> begun = new HashMap<>();
     private final Actions actions = new Actions();
 
@@ -42,20 +61,44 @@ final class ScenarioPlayer implements AutoCloseable {
     ScenarioPlayer(ClientConfig config, Runnable killLeader) {
         this.config = config;
         this.killLeader = killLeader;
+        this.link = null;
     }
 
-    static List<String> files() throws IOException {
-        try (Stream<Path> files = Files.list(SCENARIOS)) {
+    ScenarioPlayer(FaultyLink link) {
+        this.config = link.config("direct");
+        this.killLeader = () -> {
+            throw new IllegalArgumentException("a fault scenario has only one member");
+        };
+        this.link = link;
+    }
+
+    /** The scenarios in this directory, or only the one that the property or variable GROVE_SCENARIO names. */
+    static List<String> files(Path directory) throws IOException {
+        String only = System.getProperty("GROVE_SCENARIO", System.getenv().getOrDefault("GROVE_SCENARIO", ""));
+        try (Stream<Path> files = Files.list(directory)) {
             List<String> names = files.map(file -> file.getFileName().toString())
                     .filter(name -> name.endsWith(".json") && !name.endsWith(".schema.json"))
                     .sorted()
                     .toList();
-            assertThat(names).hasSizeGreaterThan(15);
-            return names;
+            assertThat(names).hasSizeGreaterThan(directory.equals(SCENARIOS) ? 15 : 5);
+            return names.stream()
+                    .filter(name -> only.isEmpty() || name.equals(only) || name.equals(only + ".json"))
+                    .toList();
+        }
+    }
+
+    /** Replaces {@code /s} with an empty znode. */
+    static void reset(ClientConfig config) throws InterruptedException {
+        try (GroveClient client = Grove.connect(config)) {
+            if (client.blocking().exists("/s")) {
+                client.blocking().deleteTree("/s", DeleteTreeOptions.any());
+            }
+            client.blocking().create("/s", null, CreateOptions.persistent());
         }
     }
 
     void play(Struct scenario) {
+        assertThat(Json.string(scenario, "needs")).as("needs").isIn("", "oneShotWatches");
         List<Value> steps = scenario.getFieldsOrThrow("steps").getListValue().getValuesList();
         for (int i = 0; i < steps.size(); i++) {
             try {
@@ -67,57 +110,90 @@ final class ScenarioPlayer implements AutoCloseable {
     }
 
     private void take(Struct step) throws Exception {
-        if (step.containsFields("end")) {
-            Begun earlier = begun.remove(Json.string(step, "end"));
+        List<String> keys = step.getFieldsMap().keySet().stream()
+                .filter(key -> !MODIFIERS.contains(key))
+                .toList();
+        assertThat(keys).as("the actions and unknown keys").hasSize(1);
+        String action = keys.get(0);
+        if (action.equals("end")) {
+            Begun earlier = begun.remove(Json.string(step, action));
             compare(earlier.step(), earlier.result());
-            return;
-        }
-        if (step.containsFields("leads") || step.containsFields("cached")) {
-            String name = Json.string(step, step.containsFields("leads") ? "leads" : "cached");
-            await().atMost(Duration.ofSeconds(STEP_SECONDS))
-                    .untilAsserted(() -> variables.compare(step.getFieldsOrThrow("result"), actions.state(name), name));
-            return;
-        }
-        GroveClient client = client(step);
-        CompletableFuture<Value> result =
-                step.containsFields("request") ? requests(client, step) : actions.take(client, step, variables::fill);
-        if (step.containsFields("begin")) {
-            begun.put(Json.string(step, "begin"), new Begun(step, result));
+        } else if (step.containsFields("begin")) {
+            begun.put(Json.string(step, "begin"), new Begun(step, start(action, step)));
+        } else if (Json.flag(step, "eventually")
+                || List.of("leads", "cached", "observed").contains(action)) {
+            eventually(() -> compare(step, start(action, step)));
         } else {
-            compare(step, result);
+            compare(step, start(action, step));
         }
     }
 
-    private GroveClient client(Struct step) throws Exception {
-        String name = Json.string(step, "client");
-        GroveClient known = clients.get(name);
+    private static void eventually(ThrowingRunnable assertion) {
+        await().atMost(Duration.ofSeconds(STEP_SECONDS))
+                .pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(20))
+                .untilAsserted(assertion);
+    }
+
+    private CompletableFuture<Value> start(String action, Struct step) throws Exception {
+        if (action.equals("fault")) {
+            Value fault = variables.fill(step.getFieldsOrThrow(action));
+            return CompletableFuture.completedFuture(Json.object(link().apply(fault.getStructValue())));
+        }
+        ScenarioClient client = client(step);
+        Value argument = variables.fill(step.getFieldsOrThrow(action));
+        return switch (action) {
+            case "request" -> requests(new Load(client.current(), argument.getStructValue()), step);
+            case "open", "session" -> session(client);
+            case "renewed" -> {
+                eventually(() -> {
+                    assertThat(client.sessionId()).isNotEqualTo(argument.getStringValue());
+                    assertThat(client.current().state()).isEqualTo(SessionState.CONNECTED);
+                });
+                yield session(client);
+            }
+            case "cancel" -> {
+                assertThat(begun.remove(argument.getStringValue()).result().cancel(true))
+                        .as("the step was still waiting")
+                        .isTrue();
+                yield CompletableFuture.completedFuture(Json.NULL);
+            }
+            default -> actions.take(client, action, argument, step);
+        };
+    }
+
+    private static CompletableFuture<Value> session(ScenarioClient client) {
+        return CompletableFuture.completedFuture(Json.object("session", Json.text(client.sessionId())));
+    }
+
+    private FaultyLink link() {
+        assertThat(link).as("the link, which only fault scenarios have").isNotNull();
+        return link;
+    }
+
+    private ScenarioClient client(Struct step) throws Exception {
+        String name = step.getFieldsOrThrow("client").getStringValue();
+        ScenarioClient known = clients.get(name);
         if (known != null) {
             return known;
         }
         Struct open = step.getFieldsOrDefault("open", Json.NULL).getStructValue();
-        GroveClient client = Grove.connect(
-                open.containsFields("user")
-                        ? config.withCredentials(
-                                List.of(Credential.digest(Json.string(open, "user"), Json.string(open, "password"))))
-                        : config);
+        ScenarioClient client =
+                new ScenarioClient(Json.flag(open, "link") && link != null ? link.config("link") : config, open);
         clients.put(name, client);
-        long session = client.connected().get(STEP_SECONDS, TimeUnit.SECONDS).id();
-        variables.set("$session." + name, Long.toString(session));
+        client.current().connected().get(STEP_SECONDS, TimeUnit.SECONDS);
+        variables.set("$session." + name, client::sessionId);
         return client;
     }
 
-    private CompletableFuture<Value> requests(GroveClient client, Struct step) {
-        Value request = variables.fill(step.getFieldsOrThrow("request"));
-        Load load = new Load(client, request.getStructValue());
+    private CompletableFuture<Value> requests(Load load, Struct step) {
         if (step.containsFields("duringKill")) {
             int times = load.during(killLeader);
-            variables.set(Json.string(step, "duringKill"), Integer.toString(times));
+            variables.set(Json.string(step, "duringKill"), () -> Integer.toString(times));
             return load.last();
         }
-        load.send(
-                step.containsFields("times")
-                        ? (int) step.getFieldsOrThrow("times").getNumberValue()
-                        : 1);
+        load.send(step.containsFields("times") ? Json.number(step, "times") : 1);
         return load.last();
     }
 
@@ -128,6 +204,10 @@ final class ScenarioPlayer implements AutoCloseable {
         } catch (ExecutionException e) {
             if (e.getCause() instanceof GroveException refusal) {
                 outcome.putFields("error", Json.text(refusal.reason().name()));
+                outcome.putFields("mayBeApplied", Json.bool(refusal.mayBeApplied()));
+                if (step.containsFields("message")) {
+                    assertThat(refusal).hasMessageContaining(Json.string(step, "message"));
+                }
                 refusal.failedOperation()
                         .ifPresent(index -> outcome.putFields(
                                 "failedOperation",
@@ -139,7 +219,7 @@ final class ScenarioPlayer implements AutoCloseable {
             }
         }
         Struct.Builder expected = Struct.newBuilder().putFields("error", step.getFieldsOrDefault("error", Json.NULL));
-        for (String field : List.of("result", "failedOperation")) {
+        for (String field : List.of("result", "failedOperation", "mayBeApplied")) {
             if (step.containsFields(field)) {
                 expected.putFields(field, step.getFieldsOrThrow(field));
             }
@@ -149,6 +229,6 @@ final class ScenarioPlayer implements AutoCloseable {
 
     @Override
     public void close() {
-        clients.values().forEach(GroveClient::close);
+        clients.values().forEach(ScenarioClient::close);
     }
 }

@@ -5,15 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Struct;
 import com.google.protobuf.Value;
 import com.google.protobuf.Value.KindCase;
+import java.util.HashMap;
 import java.util.List;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
 
 /** The values of variables, which the first comparison gives them. */
 final class Variables {
-    private final ConcurrentHashMap<String, Value> values = new ConcurrentHashMap<>();
+    private final Map<String, Supplier<Value>> values = new HashMap<>();
 
-    void set(String name, String value) {
-        values.put(name, Json.text(value));
+    /** Defines a variable whose value is computed at each use. */
+    void set(String name, Supplier<String> value) {
+        values.put(name, () -> Json.text(value.get()));
     }
 
     /** An action with the values in place of the variables. */
@@ -24,7 +28,8 @@ final class Variables {
                 Json.list(template.getListValue().getValuesList().stream()
                         .map(this::fill)
                         .toList());
-            case STRING_VALUE -> isVariable(template) ? values.get(template.getStringValue()) : template;
+            case STRING_VALUE ->
+                isVariable(template) ? values.get(template.getStringValue()).get() : template;
             default -> template;
         };
     }
@@ -39,22 +44,32 @@ final class Variables {
         return Json.object(filled.build());
     }
 
-    /** Fails unless a value is the expected one, in what that says. */
+    /** Fails unless the actual value matches the expected one. A failed comparison binds no variables. */
     void compare(Value expected, Value actual, String where) {
+        Set<String> bound = Set.copyOf(values.keySet());
+        try {
+            match(expected, actual, where);
+        } catch (AssertionError e) {
+            values.keySet().retainAll(bound);
+            throw e;
+        }
+    }
+
+    private void match(Value expected, Value actual, String where) {
         if (isVariable(expected)) {
-            Value known = values.putIfAbsent(expected.getStringValue(), actual);
-            assertThat(actual).as(where).isEqualTo(known == null ? actual : known);
+            Supplier<Value> known = values.putIfAbsent(expected.getStringValue(), () -> actual);
+            assertThat(actual).as(where).isEqualTo(known == null ? actual : known.get());
         } else if (expected.getKindCase() == KindCase.STRUCT_VALUE) {
             assertThat(actual.getKindCase()).as(where).isEqualTo(KindCase.STRUCT_VALUE);
             expected.getStructValue()
                     .getFieldsMap()
-                    .forEach((name, value) -> compare(
+                    .forEach((name, value) -> match(
                             value, actual.getStructValue().getFieldsOrDefault(name, Json.NULL), where + "." + name));
         } else if (expected.getKindCase() == KindCase.LIST_VALUE) {
             List<Value> elements = actual.getListValue().getValuesList();
             assertThat(elements).as(where).hasSize(expected.getListValue().getValuesCount());
             for (int i = 0; i < elements.size(); i++) {
-                compare(expected.getListValue().getValues(i), elements.get(i), where + "[" + i + "]");
+                match(expected.getListValue().getValues(i), elements.get(i), where + "[" + i + "]");
             }
         } else {
             assertThat(actual).as(where).isEqualTo(expected);

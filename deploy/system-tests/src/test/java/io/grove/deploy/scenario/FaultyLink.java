@@ -1,0 +1,63 @@
+package io.grove.deploy.scenario;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.Struct;
+import io.grove.client.ClientConfig;
+import io.grove.ensemble.Launcher;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Runs link.py, which starts one member behind a faulty link. The script limits the time of each fault. */
+final class FaultyLink implements AutoCloseable {
+    private final Process process;
+    private final BufferedReader answers;
+    private final Writer faults;
+    private final Struct addresses;
+
+    FaultyLink(Launcher launcher) throws IOException {
+        ProcessBuilder builder = launcher.command(List.of());
+        builder.command().addAll(0, List.of("python3", ScenarioPlayer.SCENARIOS + "/link.py"));
+        process = builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        answers = process.inputReader(UTF_8);
+        faults = process.outputWriter(UTF_8);
+        addresses = answer();
+    }
+
+    /** The configuration for the address {@code direct} or {@code link}. */
+    ClientConfig config(String address) {
+        return ClientConfig.of(Json.string(addresses, address)).withLearnMembers(false);
+    }
+
+    /** Applies a fault, and returns the script's answer. */
+    Struct apply(Struct fault) {
+        try {
+            faults.write(Json.print(fault) + "\n");
+            faults.flush();
+            return answer();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Struct answer() throws IOException {
+        String line = answers.readLine();
+        assertThat(line).as("the answer of link.py").isNotNull();
+        Struct answer = Json.parse(line);
+        assertThat(answer.containsFields("error"))
+                .as("link.py answers %s", line)
+                .isFalse();
+        return answer;
+    }
+
+    @Override
+    public void close() throws IOException {
+        faults.close();
+        assertThat(process.onExit()).succeedsWithin(1, TimeUnit.MINUTES);
+    }
+}
