@@ -14,7 +14,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"runtime"
 	"strconv"
 	"strings"
 	"syscall"
@@ -77,7 +76,7 @@ func Start(t testing.TB, options Options) *Ensemble {
 }
 
 // Launch starts an ensemble that several tests share, as in TestMain; [Ensemble.Close] ends it. The context limits only
-// the start. On Linux the members also end when the process of the tests is killed.
+// the start. The members also end when the process of the tests is killed.
 func Launch(ctx context.Context, options Options) (*Ensemble, error) {
 	launcher, err := exec.LookPath(cmp.Or(options.Launcher, os.Getenv("GROVE"), "grove"))
 	if err != nil {
@@ -132,15 +131,17 @@ func (e *Ensemble) start(ctx context.Context) error {
 
 func (e *Ensemble) run(started chan<- error, lines chan<- []byte) {
 	defer close(e.exited)
-	runtime.LockOSThread() // The launcher ends with the thread that has started it.
-	defer runtime.UnlockOSThread()
-	endWithParent(e.up)
 	output, err := e.up.StdoutPipe()
 	if err == nil {
 		err = e.up.Start()
 	}
 	if started <- err; err != nil {
 		return
+	}
+	// The watchdog's input closes when this process dies, even if no cleanup runs, as after the timeout of go test.
+	watchdog := exec.Command("/bin/sh", "-c", `read line; kill "$0"`, strconv.Itoa(e.up.Process.Pid))
+	if _, err := watchdog.StdinPipe(); err == nil && watchdog.Start() == nil {
+		defer func() { _, _ = watchdog.Process.Kill(), watchdog.Wait() }()
 	}
 	go func() {
 		line, _ := bufio.NewReader(output).ReadBytes('\n')

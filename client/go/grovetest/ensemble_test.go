@@ -3,9 +3,12 @@ package grovetest_test
 import (
 	"context"
 	"errors"
+	"io"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -44,6 +47,35 @@ func TestTheContextLimitsTheStart(t *testing.T) {
 	_, err := grovetest.Launch(ctx, grovetest.Options{Launcher: launcher})
 	if !errors.Is(err, context.DeadlineExceeded) {
 		t.Error(err)
+	}
+}
+
+func TestTheLauncherEndsWhenTheTestProcessIsKilled(t *testing.T) {
+	if launcher := os.Getenv("GROVE_TEST_LAUNCHER"); launcher != "" {
+		_, err := grovetest.Launch(t.Context(), grovetest.Options{Launcher: launcher})
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Fatal(syscall.Kill(os.Getpid(), syscall.SIGKILL))
+	}
+	folder := t.TempDir()
+	launcher := filepath.Join(folder, "grove")
+	writeScript(t, launcher, `echo '{"servers": "127.0.0.1:1", "members": [{}]}'; exec sleep 20`)
+	ended, inherited, err := os.Pipe() // The launcher inherits the write end, which closes when it exits.
+	if err != nil {
+		t.Fatal(err)
+	}
+	child := exec.Command(os.Args[0], "-test.run=^"+t.Name()+"$")
+	child.Env = append(os.Environ(), "GROVE_TEST_LAUNCHER="+launcher, "TMPDIR="+folder)
+	child.ExtraFiles = []*os.File{inherited}
+	if output, _ := child.CombinedOutput(); child.ProcessState.Exited() {
+		t.Fatalf("the test process was not killed: %s", output)
+	}
+	if err := errors.Join(inherited.Close(), ended.SetReadDeadline(time.Now().Add(10*time.Second))); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := io.ReadAll(ended); err != nil {
+		t.Fatal("the launcher still runs:", err)
 	}
 }
 
