@@ -2,6 +2,7 @@ package grove
 
 import (
 	"context"
+	"sync"
 	"time"
 
 	"grove/client/go/grovev1"
@@ -20,6 +21,7 @@ type Client struct {
 	room           chan struct{}
 	work           context.Context // That of the goroutines which outlive a call; ends with the client.
 	running        tasks
+	joins          sync.Map // The keys are the calls of [Group.Join] in progress, as *join.
 }
 
 // Open connects a client to an ensemble. Close it to end the session. The context limits only the opening.
@@ -51,9 +53,7 @@ func Open(ctx context.Context, config Config) (*Client, error) {
 	case <-c.session.done:
 		return nil, c.session.end
 	case <-ctx.Done():
-		c.session.mu.Lock()
-		problem := c.session.problem
-		c.session.mu.Unlock()
+		problem := c.session.lastProblem()
 		c.session.cancel()
 		<-c.session.done
 		return nil, &Error{Reason: problem.Reason, Message: "could not open a session in time: " + problem.Message, cause: ctx.Err()}
@@ -271,25 +271,27 @@ func (c *Client) Commit(ctx context.Context, ops ...Op) ([]Result, error) {
 func (c *Client) Watch(ctx context.Context, path string, options ...WatchOption) (*Watch, error) {
 	limit, cancel := c.limited(ctx)
 	defer cancel()
-	w := c.watch(ctx, path, options...)
-	select {
-	case <-w.registered:
+	w := c.watch(ctx, limit, path, options...)
+	if !isSignaled(w.ended) {
 		return w, nil
-	case <-w.ended:
-		return nil, w.err
-	case <-limit.Done():
-		why := late(limit, "the watch was not registered in time")
-		c.session.removeWatch(w, why)
-		return nil, why
 	}
+	for range w.changes { // Nobody else will read them.
+	}
+	return nil, w.err
 }
 
-// watch registers a watch without waiting.
-func (c *Client) watch(ctx context.Context, path string, options ...WatchOption) *Watch {
+// watch returns a watch once it is registered or has ended. The limit bounds only the registration.
+func (c *Client) watch(ctx, limit context.Context, path string, options ...WatchOption) *Watch {
 	w := newWatch(path, options)
 	c.session.addWatch(w)
 	if !c.spawn(func() { w.deliver(ctx, c.session) }) {
 		close(w.changes)
+	}
+	select {
+	case <-w.registered:
+	case <-w.ended:
+	case <-limit.Done():
+		c.session.removeWatch(w, late(limit, "the watch was not registered in time"))
 	}
 	return w
 }

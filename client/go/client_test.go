@@ -87,7 +87,8 @@ func TestErrorsHaveReasonsAndLaterWritesWork(t *testing.T) {
 	fails(t, err, grove.ErrBadArguments)
 	for _, size := range []int{2_000_000, 20_000_000} {
 		_, err = client.Set(ctx, "/errors", make([]byte, size))
-		fails(t, err, grove.ErrTooLarge)
+		facts := fails(t, err, grove.ErrTooLarge).Metadata
+		equal(t, must(strconv.Atoi(facts["actual"]))(t) > must(strconv.Atoi(facts["limit"]))(t), true)
 	}
 	_, err = client.Start(ctx, grove.OpCheck("/")).Wait(ctx)
 	fails(t, err, grove.ErrBadArguments)
@@ -163,6 +164,22 @@ func TestWatchEndsWithItsContext(t *testing.T) {
 		t.Fatal("a change")
 	}
 	equal(t, watch.Err(), context.Canceled)
+}
+
+func TestWatchDeliversUnreadChangesBeforeItsError(t *testing.T) {
+	ctx := begin(t)
+	client := open(ctx, t, ensemble.Servers)
+	watch := must(client.Watch(ctx, "/last-changes", grove.Recursive()))(t)
+	must(client.Watch(ctx, "/last-changes"))(t) // Close must not wait for a watch that nobody reads.
+	must(client.Create(ctx, "/last-changes/a/b", nil, grove.PersistentParents))(t)
+	ensemble.Expire(t, client)
+	<-client.Done()
+	var paths []string
+	for change := range watch.Changes() {
+		paths = append(paths, change.Path)
+	}
+	equal(t, strings.Join(paths, " "), "/last-changes /last-changes/a /last-changes/a/b")
+	fails(t, watch.Err(), grove.ErrSessionExpired)
 }
 
 // A program that does not read its changes delays neither heartbeats nor answers, and learns that it has missed some.

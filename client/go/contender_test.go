@@ -44,6 +44,17 @@ func TestALockWaitsForContendersOfOtherLibraries(t *testing.T) {
 	}
 }
 
+func TestALockWaitsForAnUnreadableContender(t *testing.T) {
+	ctx := begin(t)
+	one, two := open(ctx, t, ensemble.Servers), open(ctx, t, ensemble.Servers)
+	first := contender(ctx, t, one, "/unreadable/x__lock__", "")
+	must(one.SetACL(ctx, first, grove.ACL{{Scheme: "world", ID: "anyone", Permissions: "a"}}))(t)
+	waiter := inBackground(func() (*grove.Held, error) { return two.Lock(ctx, "/unreadable") })
+	until(t, "the waiter has read the queue twice", func() bool { return two.Requests() > 15 })
+	check(one.Delete(ctx, first))
+	must(waiter())(t)
+}
+
 func TestRecipesOfDifferentKindsRefuseOnePath(t *testing.T) {
 	ctx := begin(t)
 	client := open(ctx, t, ensemble.Servers)
@@ -86,6 +97,8 @@ func TestNamings(t *testing.T) {
 		note(client.CampaignAs(ctx, "/namings", nil, naming))
 	}
 	equal(t, strings.Join(prefixes, " "), "lock- candidate- lock- latch- grove__lock__ grove__lock__")
+	held := must(client.LockAs(ctx, "/namings", grove.CuratorNaming))(t)
+	equal(t, string(must(client.Get(ctx, held.Path))(t).Data), "exclusive")
 	_, err := client.LockAs(ctx, "/namings", 3)
 	fails(t, err, grove.ErrBadArguments)
 }

@@ -228,6 +228,43 @@ func TestAKeptZnodeReturnsAsThisClientHasLeftIt(t *testing.T) {
 	equal(t, fmt.Sprint(must(acl, err)(t)), fmt.Sprint(readOnly))
 }
 
+func TestAbandonedCallsLeaveNothingKept(t *testing.T) {
+	ctx := begin(t)
+	client, line := openContinuing(ctx, t, "/abandoned")
+	must(client.Keep(ctx, "/deleted", nil))(t)
+	created := must(open(ctx, t, ensemble.Servers).Watch(ctx, "/abandoned/created"))(t)
+	line.dropsAnswers.Store(true)
+	short, cancel := context.WithCancel(ctx)
+	keeping := inBackground(func() (grove.Node, error) { return client.Keep(short, "/created", nil) })
+	<-created.Changes()
+	cancel()
+	_, err := keeping()
+	fails(t, err, grove.ErrOutcomeUnknown)
+	line.cut()
+	until(t, "the client is disconnected", func() bool { return !client.IsConnected() })
+	_, err = client.Start(ctx, grove.OpDelete("/deleted")).Wait(short)
+	fails(t, err, grove.ErrTimeout)
+	line.dropsAnswers.Store(false)
+	line.mend()
+	equal(t, len(must(client.Ephemerals(ctx, "/"))(t)), 2)
+	ensemble.Expire(t, client)
+	equal(t, len(must(client.Ephemerals(ctx, "/"))(t)), 0)
+}
+
+func TestAWatchWithoutRoomInTheNewSessionFailsAlone(t *testing.T) {
+	ctx := begin(t)
+	member := &forgetful{watches: make(chan *grovev1.AddWatchRequest, 1000)}
+	member.timeout, member.limit = sessionTimeout, testLimit
+	line := lineTo(t, member.startAs(t, member).address)
+	client := openWith(ctx, t, grove.Config{Servers: line.address, Continue: true})
+	watch := must(client.Watch(ctx, "/app"))(t)
+	member.isCrowded.Store(true)
+	line.divert(member.address)
+	until(t, "the watch has ended", func() bool { return client.Watches() == 0 })
+	fails(t, watch.Err(), grove.ErrOverloaded)
+	must(client.Sync(ctx))(t)
+}
+
 func TestTheEndOfAnotherSessionIsOnlyAnAnswer(t *testing.T) {
 	ctx := begin(t)
 	client, other := open(ctx, t, ensemble.Servers), open(ctx, t, ensemble.Servers)

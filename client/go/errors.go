@@ -27,7 +27,8 @@ type Error struct {
 	// MayBeApplied says whether a write may have been applied, or may still be, in spite of the error.
 	MayBeApplied bool
 
-	cause error
+	cause   error
+	isBreak bool // The stream ended without a reason from the member, and not on purpose.
 }
 
 // Error returns the message with its reason.
@@ -74,7 +75,7 @@ const (
 	ErrIssuerUnavailable = sentinel("ISSUER_UNAVAILABLE")
 	// ErrUpgradeNotFinished means that the request needs a higher feature level: run grove upgrade finish.
 	ErrUpgradeNotFinished = sentinel("UPGRADE_NOT_FINISHED")
-	// ErrTooLarge means that a request or its data exceeds a limit.
+	// ErrTooLarge means that a request or its data exceeds a limit, or that a read broke five connections in a row.
 	ErrTooLarge = sentinel("TOO_LARGE")
 	// ErrQuotaExceeded means that a quota would be exceeded.
 	ErrQuotaExceeded = sentinel("QUOTA_EXCEEDED")
@@ -178,5 +179,7 @@ func ofCall(ctx context.Context, problem error, member string) *Error {
 			reason = ErrTLS
 		}
 	}
-	return failure(reason, "member %s: %s: %s", member, answer.Code(), answer.Message())
+	result := failure(reason, "member %s: %s: %s", member, answer.Code(), answer.Message())
+	result.isBreak = true
+	return result
 }

@@ -1,5 +1,7 @@
 package grove
 
+import "time"
+
 // Requests returns how many requests the client has made.
 func (c *Client) Requests() int64 {
 	c.session.mu.Lock()
@@ -29,6 +31,25 @@ func (c *Client) Cluster() string {
 	c.session.mu.Lock()
 	defer c.session.mu.Unlock()
 	return c.session.cluster
+}
+
+// SetRequestTimeout replaces the request timeout while no call is in progress.
+func (c *Client) SetRequestTimeout(timeout time.Duration) {
+	c.requestTimeout = timeout
+}
+
+// Backoffs returns how often fruitless streams have doubled the client's reconnect backoff.
+func (c *Client) Backoffs() int {
+	c.session.mu.Lock()
+	defer c.session.mu.Unlock()
+	return c.session.members.fruitless
+}
+
+// StateChanges returns how many states the client has reported.
+func (c *Client) StateChanges() int {
+	c.session.mu.Lock()
+	defer c.session.mu.Unlock()
+	return c.session.states.dropped + len(c.session.states.recent)
 }
 
 // Tasks are goroutines that can be waited for.

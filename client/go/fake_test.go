@@ -33,10 +33,13 @@ type fakeMember struct {
 	isOutOfContact bool
 	hasNoRoom      bool // It refuses each watch.
 	onClose        func()
+	options        []grpc.ServerOption
 	requests       chan *grovev1.Request // If there is one, it receives each request.
 
 	advice     atomic.Pointer[grovev1.ZoneAdvice] // For clients of the zone east.
 	address    string
+	server     *grpc.Server
+	isCrowded  atomic.Bool // It refuses each watch from now on.
 	isSilent   atomic.Bool // It answers no heartbeats.
 	isDeleted  atomic.Bool // No znode exists.
 	heartbeats atomic.Int32
@@ -54,7 +57,8 @@ func (f *fakeMember) startAs(t *testing.T, sessions grovev1.SessionServiceServer
 	t.Helper()
 	listener := must(net.Listen("tcp", "127.0.0.1:0"))(t)
 	f.address, f.deletions = listener.Addr().String(), make(chan *grovev1.DeleteRequest, 100)
-	server := grpc.NewServer()
+	server := grpc.NewServer(f.options...)
+	f.server = server
 	grovev1.RegisterSessionServiceServer(server, sessions)
 	grovev1.RegisterClusterServiceServer(server, f)
 	go func() { _ = server.Serve(listener) }()
@@ -148,7 +152,7 @@ func (f *fakeMember) response(request *grovev1.Request) *grovev1.Response {
 			Path: create.Path + "0000000001", Stat: &grovev1.Stat{Czxid: fakeZxid}, Turn: grovev1.Turn_TURN_COME,
 		}}
 	}
-	if request.GetAddWatch() != nil && f.hasNoRoom {
+	if request.GetAddWatch() != nil && (f.hasNoRoom || f.isCrowded.Load()) {
 		response.Result = &grovev1.Response_Error{Error: &grovev1.Error{
 			Reason: grovev1.ErrorReason_ERROR_REASON_OVERLOADED, Metadata: map[string]string{"limited_by": "watches"},
 		}}

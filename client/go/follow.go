@@ -15,12 +15,8 @@ func follow[T any](
 		ctx, cancel := context.WithCancel(ctx)
 		defer cancel()
 		var none, known T
-		watch, err := c.Watch(ctx, path)
-		if err != nil {
-			yield(none, err)
-			return
-		}
-		for isFirst := true; ; isFirst = false {
+		watch := c.watch(ctx, ctx, path)
+		for isFirst := true; !isSignaled(watch.ended); isFirst = false {
 			in := c.session.life.Load()
 			value, err := read(ctx)
 			for c.awaitRetry(ctx, err) {
@@ -39,11 +35,8 @@ func follow[T any](
 			case <-in.ctx.Done():
 			}
 			c.session.takeChanges(watch) // The next read reflects them, too.
-			if isSignaled(watch.ended) {
-				yield(none, watch.Err())
-				return
-			}
 		}
+		yield(none, watch.Err())
 	}
 }
 
@@ -56,6 +49,6 @@ func (c *Client) awaitRetry(ctx context.Context, err error) bool {
 		pause(ctx, retryDelay)
 		return true
 	}
-	isOutage := errors.Is(err, ErrSessionExpired) || errors.Is(err, ErrTimeout) || errors.Is(err, ErrOverloaded)
-	return isOutage && c.session.config.Continue && c.work.Err() == nil
+	isRenewed := errors.Is(err, ErrSessionExpired) && c.session.config.Continue
+	return (isRenewed || errors.Is(err, ErrTimeout) || errors.Is(err, ErrOverloaded)) && c.work.Err() == nil
 }

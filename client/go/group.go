@@ -7,6 +7,7 @@ import (
 	"iter"
 	"slices"
 	"strings"
+	"time"
 )
 
 // Group has named members, each there as long as its session; made by [Client.Group]. Safe for several goroutines.
@@ -20,20 +21,88 @@ func (c *Client) Group(path string) *Group {
 	return &Group{client: c, path: strings.TrimRight(path, "/")}
 }
 
-// Join adds a member until [Group.Leave] or the end of the session; with [Config.Continue] the member returns in the
-// next one, see [Client.Keep]. Errors: [ErrNodeExists] when the name is taken.
-func (g *Group) Join(ctx context.Context, name string, data []byte) error {
-	_, err := g.client.Keep(ctx, g.path+"/"+name, data)
-	return err
+// join is a call of [Group.Join] in progress.
+type join struct {
+	path string
+	stop func() // Ends the call, and waits for it.
 }
 
-// Leave removes a member; harmless when there is none of this name.
-func (g *Group) Leave(ctx context.Context, name string) error {
-	err := g.client.Delete(ctx, g.path+"/"+name)
-	if errors.Is(err, ErrNoNode) {
-		return nil
+// Join adds a member until [Group.Leave] or the end of the session; with [Config.Continue] the member returns in the
+// next one, see [Client.Keep]. If another session has the name, as after a quick restart, Join waits for that session
+// to expire, for up to twice the session timeout plus 2 s. Errors: [ErrNodeExists] when the name stays taken.
+func (g *Group) Join(ctx context.Context, name string, data []byte) error {
+	c, path, done := g.client, g.path+"/"+name, make(chan struct{})
+	defer close(done)
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	self := &join{path, func() { cancel(); <-done }}
+	c.joins.Store(self, nil)
+	defer c.joins.Delete(self)
+	c.session.mu.Lock()
+	waiting, stop := context.WithTimeout(ctx, 2*c.session.pulse.timeout+2*time.Second)
+	c.session.mu.Unlock()
+	defer stop()
+	for {
+		_, taken := c.Keep(ctx, path, data)
+		if !errors.Is(taken, ErrNodeExists) {
+			return taken
+		}
+		stat, exists, err := c.Exists(waiting, path)
+		if exists && (stat.EphemeralOwner == 0 || stat.EphemeralOwner == c.SessionID()) {
+			return taken
+		} else if exists {
+			err = c.whileThere(waiting, path, stat.Czxid)
+		}
+		if ctx.Err() != nil {
+			return late(ctx, "the name %s was still taken: %v", name, ctx.Err())
+		} else if waiting.Err() != nil || errors.Is(err, ErrNoAuth) {
+			return taken
+		} else if err != nil {
+			return err
+		}
 	}
-	return err
+}
+
+// Leave removes a member that belongs to this client's session, and cancels a waiting [Group.Join] of that name. It
+// never removes the member of another session. The client finishes leaving even if the context ends first.
+func (g *Group) Leave(ctx context.Context, name string) error {
+	c, path := g.client, g.path+"/"+name
+	for other := range c.joins.Range {
+		if other.(*join).path == path {
+			other.(*join).stop()
+		}
+	}
+	c.session.mu.Lock()
+	delete(c.session.kept, path)
+	c.session.mu.Unlock()
+	limit, cancel := c.limited(ctx)
+	defer cancel()
+	outcome := make(chan error, 1)
+	if !c.spawn(func() { outcome <- c.deleteOwn(context.WithoutCancel(ctx), path) }) {
+		return c.session.end
+	}
+	select {
+	case err := <-outcome:
+		return err
+	case <-limit.Done():
+		text := "the client is still removing " + path
+		return &Error{Reason: string(ErrOutcomeUnknown), Message: text, MayBeApplied: true, cause: limit.Err()}
+	}
+}
+
+// deleteOwn deletes a znode if the current session owns it.
+func (c *Client) deleteOwn(ctx context.Context, path string) error {
+	for {
+		response, err := c.patient(ctx, OpExists(path).request)
+		if stat := response.GetExists().GetStat(); stat.GetEphemeralOwner() != 0 && stat.EphemeralOwner == c.SessionID() {
+			_, err = c.patient(ctx, OpDelete(path, IfMzxid(stat.Mzxid)).request)
+		}
+		if errors.Is(err, ErrNoNode) || (errors.Is(err, ErrSessionExpired) && c.session.config.Continue) {
+			return nil
+		} else if !errors.Is(err, ErrBadVersion) {
+			return err
+		}
+	}
 }
 
 // Members returns the names of the members, sorted.

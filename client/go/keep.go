@@ -18,7 +18,8 @@ import (
 // write has left. While the path is taken, by the expired session or by another client, it waits for the deletion of
 // that znode.
 //
-// The znode does not return once this client has deleted it, by any call. The options may be [Parents] and an [ACL].
+// The znode is not recreated if this call fails, or after this client has deleted the znode or stopped waiting for its
+// deletion. The options may be [Parents] and an [ACL].
 func (c *Client) Keep(ctx context.Context, path string, data []byte, options ...CreateOption) (Node, error) {
 	op := OpCreate(path, data, append([]CreateOption{Ephemeral, PersistentParents}, options...)...)
 	if op.err != nil {
@@ -99,7 +100,7 @@ func (k kept) observe(p *pending, request *grovev1.Request) {
 		}
 		refusal := p.response.GetError()
 		isApplied := p.err == nil && refusal == nil
-		if isApplied && p.isKept {
+		if isApplied && p.isKept && !p.isGivenUp {
 			k[request.GetCreate().Path] = &keptNode{create: request.GetCreate()}
 		} else if isApplied {
 			k.applied(request, p.response)
@@ -107,9 +108,9 @@ func (k kept) observe(p *pending, request *grovev1.Request) {
 				k.applied(request.GetCommit().Operations[i], result)
 			}
 		}
-		// A deletion also counts when its znode is gone without it.
+		// A deletion also counts if the znode is already gone, or if the caller gets no answer.
 		isMissing := refusal.GetReason() == grovev1.ErrorReason_ERROR_REASON_NO_NODE && request.GetCommit() == nil
-		if isApplied || isMissing || (p.err != nil && p.err.Is(ErrSessionExpired)) {
+		if isApplied || isMissing || p.isGivenUp || (p.err != nil && !p.err.Is(ErrTooLarge)) {
 			for _, node := range k.deletedBy(writes) {
 				delete(k, node.create.Path)
 			}

@@ -77,6 +77,17 @@ func TestTheLeaseEndsBeforeTheSessionIsClosed(t *testing.T) {
 	equal(t, <-atClose, 0)
 }
 
+func TestCloseKeepsTryingWhileTheLeaseLasts(t *testing.T) {
+	ctx := begin(t)
+	line := lineTo(t, (&fakeMember{timeout: sessionTimeout, limit: testLimit}).start(t).address)
+	client := openAtFake(ctx, t, line.address)
+	line.cut()
+	closed := inBackground(func() (any, error) { return nil, client.Close() })
+	until(t, "the client has tried several times", func() bool { return line.connections.Load() > 4 })
+	line.mend()
+	must(closed())(t)
+}
+
 func TestAWatchWithoutRoomFailsAlone(t *testing.T) {
 	ctx := begin(t)
 	member := (&fakeMember{timeout: sessionTimeout, limit: testLimit, hasNoRoom: true}).start(t)

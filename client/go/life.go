@@ -61,6 +61,9 @@ func (s *session) renew(why *Error) {
 	s.states.add(StateChange{StateExpired, s.credential.GetSessionId(), why})
 	s.window.end(why)
 	s.window, s.credential = newWindow(), nil
+	for _, w := range s.watches.all {
+		w.isInSession = false // Other sessions may have taken its share of the watch limits.
+	}
 	next := newLife()
 	for _, node := range s.kept.all() {
 		next.returning = append(next.returning, s.putBack(node))

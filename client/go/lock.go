@@ -33,7 +33,11 @@ func (c *Client) Lock(ctx context.Context, path string) (*Held, error) {
 
 // LockAs is [Client.Lock] for a path that programs with Curator or kazoo use, too.
 func (c *Client) LockAs(ctx context.Context, path string, naming Naming) (*Held, error) {
-	return c.contend(ctx, path, claim{kind: lockKind, naming: naming})
+	var data []byte
+	if naming != GroveNaming {
+		data = []byte("exclusive") // Curator fails on a znode without data when it lists the participants.
+	}
+	return c.contend(ctx, path, claim{kind: lockKind, naming: naming, data: data})
 }
 
 // TryLock is [Client.Lock] without waiting for other contenders: it fails with [ErrNotFree] instead.

@@ -207,7 +207,7 @@ func TestAGroupShowsWhoIsThere(t *testing.T) {
 		case 1:
 			check(two.Group("/group").Join(ctx, "b", nil))
 		case 2:
-			fails(t, one.Group("/group").Join(ctx, "b", nil), grove.ErrNodeExists)
+			fails(t, two.Group("/group").Join(ctx, "b", nil), grove.ErrNodeExists)
 			check(two.Close())
 		}
 		if len(seen) == 3 {

@@ -62,6 +62,7 @@ type members struct {
 	near                []*address
 	zone                zoneReturn
 	failures            int // Failed attempts since the last stream.
+	fruitless           int // Streams that made no progress; each doubles the backoff.
 }
 
 func newMembers(names []string, isLearning bool) members {
@@ -115,12 +116,12 @@ func (m *members) limits(timeout time.Duration, hasSession bool, lease time.Dura
 	if !hasSession {
 		return connect, longest
 	}
-	return connect, connect
+	return connect, min(longest, 2*connect)
 }
 
 // failed moves to the next address, and returns the time to wait before, which is short while a lease remains.
 func (m *members) failed(timeout, lease time.Duration) time.Duration {
-	most := min(delayMax, firstDelay<<m.rounds())
+	most := min(delayMax, firstDelay<<(m.rounds()+m.fruitless))
 	if lease > 0 {
 		most = min(most, timeout/24)
 	}

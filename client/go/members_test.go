@@ -59,6 +59,8 @@ func TestAnAttemptCostsASixthOfTheTimeoutInTheFirstRound(t *testing.T) {
 		limits = append(limits, connect)
 	}
 	same(t, limits, "[1s 1s 2s 2s 4s 4s 4s 4s]")
+	m.attached(false)
+	same(t, fmt.Sprint(m.limits(6*time.Second, true, 0)), "1s 2s")
 }
 
 func TestSeveralAttemptsFitIntoTheLease(t *testing.T) {
@@ -69,6 +71,17 @@ func TestSeveralAttemptsFitIntoTheLease(t *testing.T) {
 	for lease, want := range map[time.Duration]string{5000: "1s 2s", 2400: "800ms 1.2s", 1000: "500ms 1s"} {
 		same(t, fmt.Sprint(m.limits(6*time.Second, true, lease*time.Millisecond)), want)
 	}
+}
+
+func TestFruitlessStreamsLengthenTheBackoff(t *testing.T) {
+	m := newMembers([]string{"balancer:1"}, true)
+	m.fruitless = 3
+	var longest time.Duration
+	for range 100 {
+		m.attached(false)
+		longest = max(longest, m.failed(time.Minute, time.Minute))
+	}
+	same(t, longest > 4*firstDelay && longest <= 8*firstDelay, "true")
 }
 
 func TestEachAddressOfANameHasItsTurn(t *testing.T) {
@@ -108,9 +121,9 @@ func TestAMemberIsSilentWhenNothingArrivesWhileAHeartbeatWaits(t *testing.T) {
 		since, limit := p.silence()
 		return since.Add(limit).Sub(start)
 	}
-	same(t, p.beat(at(1999)), "false")
+	same(t, p.beat(at(1999), false), "false")
 	same(t, deadline(), "3s")
-	same(t, p.beat(at(2100)), "true")
+	same(t, p.beat(at(2100), false), "true")
 	same(t, deadline(), "3.1s")
 	p.heard = at(2500)
 	same(t, deadline(), "3.5s")
@@ -118,7 +131,7 @@ func TestAMemberIsSilentWhenNothingArrivesWhileAHeartbeatWaits(t *testing.T) {
 	same(t, []any{sent.Sub(start), counts, deadline()}, "[2.1s true 5.1s]")
 
 	p.confirmationLimit, p.isOutOfContact = 0, true // A member of an earlier version.
-	p.beat(at(4100))
+	p.beat(at(4100), false)
 	_, counts = p.answered()
 	same(t, []any{counts, deadline()}, "[false 6.5s]")
 }

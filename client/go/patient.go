@@ -22,10 +22,8 @@ func (c *Client) whileThere(ctx context.Context, path string, czxid int64) error
 func (c *Client) watchUntilGone(ctx context.Context, path string, czxid int64) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	w := c.watch(ctx, path, Only(NodeDeleted))
-	select {
-	case <-w.registered:
-	case <-w.ended:
+	w := c.watch(ctx, ctx, path, Only(NodeDeleted))
+	if isSignaled(w.ended) {
 		if errors.Is(w.err, ErrOverloaded) { // The member has no room for a watch, so each attempt reads the znode.
 			if isThere, err := c.isThere(ctx, path, czxid); err != nil || !isThere {
 				return err

@@ -13,7 +13,7 @@ type pulse struct {
 	isOutOfContact    bool          // Such a member has said that it has no leader.
 	due               time.Time     // When the next heartbeat is to be sent.
 	unanswered        []time.Time   // When the heartbeats without an answer were sent.
-	heard             time.Time     // When the last frame arrived.
+	heard             time.Time     // When bytes last arrived.
 }
 
 func newPulse(answer *grovev1.Opened, asked, now time.Time) pulse {
@@ -28,9 +28,10 @@ func (p *pulse) isConfirming() bool {
 	return p.confirmationLimit > 0
 }
 
-// beat says whether a heartbeat is due, and then notes that it is sent.
-func (p *pulse) beat(now time.Time) bool {
-	if now.Before(p.due) {
+// beat says whether a heartbeat is due, and then notes that it is sent. One is also due before a large request, unless
+// one was just sent, so that the transfer has a whole session timeout.
+func (p *pulse) beat(now time.Time, isLargeNext bool) bool {
+	if left := p.due.Sub(now); left > 0 && (!isLargeNext || left > p.timeout/3-p.timeout/100) {
 		return false
 	}
 	p.unanswered = append(p.unanswered, now)

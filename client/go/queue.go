@@ -103,11 +103,7 @@ func (c *Client) look(ctx context.Context, at *place) (hasCome bool, err error) 
 	defer cancel()
 	var departures *Watch // The end of any earlier contender can free a permit.
 	if at.claim.kind == semaphoreKind && !at.claim.isTrial {
-		departures = c.watch(ctx, cmp.Or(at.queue, "/"), Recursive(), Depth(1), Only(NodeDeleted))
-		select {
-		case <-departures.registered:
-		case <-departures.ended:
-		}
+		departures = c.watch(ctx, ctx, cmp.Or(at.queue, "/"), Recursive(), Depth(1), Only(NodeDeleted))
 	}
 	blockers, err := c.blockers(ctx, at)
 	switch {
@@ -116,7 +112,11 @@ func (c *Client) look(ctx context.Context, at *place) (hasCome bool, err error) 
 	case at.claim.isTrial:
 		return false, at.notFree()
 	case departures == nil:
-		return false, c.whileThere(ctx, at.queue+"/"+blockers[len(blockers)-1].name, 0)
+		err = c.whileThere(ctx, at.queue+"/"+blockers[len(blockers)-1].name, 0)
+		if errors.Is(err, ErrNoAuth) && pause(ctx, retryDelay/4) { // An unreadable contender causes no events: poll.
+			return false, nil
+		}
+		return false, err
 	}
 	if _, isOpen := <-departures.Changes(); isOpen || (isPassing(departures.Err()) && pause(ctx, retryDelay)) {
 		return false, nil

@@ -23,6 +23,10 @@ type session struct {
 	wake    chan struct{} // There may be something to send.
 	opened  chan struct{}
 	done    chan struct{} // Closed when the last session has ended and no goroutine of it is left.
+	closed  chan struct{} // Closed after done, once the application has closed the client.
+
+	nextSocket net.Conn      // Opened after GOAWAY for the next stream.
+	moveDelay  time.Duration // How long the last move after GOAWAY waited.
 
 	mu          sync.Mutex // Never held while waiting; protects the rest.
 	members     members
@@ -37,6 +41,7 @@ type session struct {
 	lastZxid    int64
 	isConnected bool // The present stream takes requests.
 	isClosing   bool
+	closeBy     time.Time // Closing is retried until the lease would have run out.
 	tlsFailures int
 	problem     *Error // Why no member serves the session.
 	refusal     *Error // Why the client closes a session that it has never used.
@@ -52,6 +57,7 @@ func newSession(config *Config, addresses []string) *session {
 		wake:    make(chan struct{}, 1),
 		opened:  make(chan struct{}),
 		done:    make(chan struct{}),
+		closed:  make(chan struct{}),
 		members: newMembers(addresses, !config.IgnoreMemberList),
 		window:  newWindow(),
 		watches: watches{root: root(config.Root), all: map[int64]*Watch{}, turns: map[int64]*turn{}},
@@ -122,6 +128,7 @@ func (s *session) close(limit time.Duration) error {
 	s.mu.Lock()
 	if !s.isClosing {
 		s.isClosing = true
+		s.closeBy = time.Now().Add(s.lease().Load().remaining())
 		s.members.failures = 0 // Each member has one more turn.
 	}
 	isUseless := s.credential == nil && !s.window.isWaitedFor()
@@ -134,6 +141,9 @@ func (s *session) close(limit time.Duration) error {
 	timer := time.AfterFunc(limit, s.cancel)
 	defer timer.Stop()
 	<-s.done
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	signal(s.closed)
 	if s.end.Reason == string(ErrTimeout) {
 		return s.end
 	}
@@ -161,9 +171,12 @@ func (s *session) run(ctx context.Context) {
 	for {
 		problem := s.serve(ctx, s.members.current)
 		s.mu.Lock()
+		if stuck := s.window.failOldest(); stuck != nil {
+			problem = stuck
+		}
 		end := s.endAfter(ctx, problem)
 		switch {
-		case end == nil && s.states.isConnected():
+		case end == nil && s.states.isConnected() && s.nextSocket == nil:
 			s.states.add(StateChange{StateSuspended, s.credential.GetSessionId(), problem})
 		case end == nil:
 		case end.Is(ErrSessionExpired) && s.config.Continue:
@@ -171,6 +184,12 @@ func (s *session) run(ctx context.Context) {
 		default:
 			s.finish(end)
 			s.mu.Unlock()
+			if s.nextSocket != nil {
+				_ = s.nextSocket.Close()
+			}
+			if end.Is(ErrSessionExpired) {
+				s.config.Logger.Warn("grove: session expired", "reason", end)
+			}
 			return
 		}
 		s.problem = problem
@@ -179,10 +198,15 @@ func (s *session) run(ctx context.Context) {
 		}
 		s.window.broken()
 		s.watches.loseTurns()
-		delay := s.members.failed(s.pulse.timeout, s.lease().Load().remaining())
+		var delay time.Duration
+		if s.members.fruitless = s.window.fruitless(); s.nextSocket == nil {
+			delay = s.members.failed(s.pulse.timeout, s.lease().Load().remaining())
+		}
 		s.mu.Unlock()
 		if end != nil {
 			s.config.Logger.Warn("grove: session expired, opening a new one", "reason", end)
+		} else if problem.Is(ErrTooLarge) {
+			s.config.Logger.Warn("grove: request failed", "reason", problem)
 		} else {
 			s.config.Logger.Info("grove: stream ended", "reason", problem)
 		}
@@ -207,7 +231,7 @@ func (s *session) endAfter(ctx context.Context, problem *Error) *Error {
 		return s.refusal
 	case problem == nil, s.isClosing && s.config.Continue && problem.endsSession():
 		return failure(ErrClosed, "the client is closed")
-	case ctx.Err() != nil, s.isClosing && s.members.rounds() > 0:
+	case ctx.Err() != nil, s.isClosing && s.members.rounds() > 0 && time.Now().After(s.closeBy):
 		if s.credential == nil {
 			return failure(ErrClosed, "the client is closed")
 		}
@@ -253,7 +277,6 @@ func (s *session) take(frame *grovev1.ConnectResponse) *Error {
 	root(s.config.Root).remove(frame.GetItems())
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.pulse.heard = time.Now()
 	switch content := frame.Frame.(type) {
 	case *grovev1.ConnectResponse_Items:
 		for _, item := range content.Items.Items {
@@ -359,9 +382,12 @@ func (s *session) attached(answer *grovev1.Opened, asked time.Time, isLocal bool
 // ready notes that the stream has proven the client's identity, and takes requests.
 func (s *session) ready() {
 	if !s.isConnected && s.refusal == nil {
+		s.window.noteOldest()
 		s.window.outgoing = append(s.watches.carryOver(), s.window.outgoing...)
 		s.isConnected = true
-		s.states.add(StateChange{State: StateConnected, SessionID: s.credential.GetSessionId()})
+		if !s.states.isConnected() { // A move after GOAWAY is not a suspension.
+			s.states.add(StateChange{State: StateConnected, SessionID: s.credential.GetSessionId()})
+		}
 		signal(s.opened)
 	}
 }

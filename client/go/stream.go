@@ -15,7 +15,7 @@ type stream = grpc.BidiStreamingClient[grovev1.ConnectRequest, grovev1.ConnectRe
 
 // serve opens a new connection and a stream to this address, and uses them. It returns nil when the session is closed,
 // and otherwise why the stream has ended.
-func (s *session) serve(ctx context.Context, member *address) *Error {
+func (s *session) serve(ctx context.Context, member *address) (problem *Error) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	leave := func(why string) { cancel(failure(ErrTimeout, "member %s %s", member.name, why)) }
@@ -25,9 +25,12 @@ func (s *session) serve(ctx context.Context, member *address) *Error {
 	s.mu.Unlock()
 	limit := time.AfterFunc(connectLimit, func() { leave("does not answer") })
 	defer limit.Stop()
-	socket, err := member.dial(ctx, s.resolve)
-	if err != nil {
-		return ofCall(ctx, failure(ErrTimeout, "member %s: %v", member.name, err), member.name)
+	socket := &timedSocket{Conn: s.nextSocket, opened: time.Now()}
+	if s.nextSocket = nil; socket.Conn == nil {
+		var err error
+		if socket.Conn, err = member.dial(ctx, s.resolve); err != nil {
+			return ofCall(ctx, failure(ErrTimeout, "member %s: %v", member.name, err), member.name)
+		}
 	}
 	defer socket.Close() //nolint:errcheck // It fails only when it is closed already.
 	connection, err := s.config.connection(member.name, socket)
@@ -70,14 +73,22 @@ func (s *session) serve(ctx context.Context, member *address) *Error {
 	var running tasks
 	running.Go(func() { s.write(ctx, stream) })
 	running.Go(func() {
-		if s.awaitSilence(ctx) {
-			leave("is not responding")
+		if s.awaitSilence(ctx, socket) {
+			cancel(&Error{Reason: string(ErrTimeout), Message: "member " + member.name + " is not responding", isBreak: true})
+		}
+	})
+	running.Go(func() {
+		if s.awaitGoAway(ctx, connection, member) {
+			leave("sent GOAWAY")
 		}
 	})
 	defer func() {
 		cancel(nil)
 		running.Wait()
 		s.mu.Lock()
+		if s.isConnected && problem != nil && problem.isBreak {
+			s.window.breaks++
+		}
 		s.isConnected = false
 		s.mu.Unlock()
 	}()
@@ -152,14 +163,19 @@ func (s *session) read(ctx context.Context, stream stream, member string, leave 
 
 // awaitSilence returns true when the member has been silent for too long, and false when the stream ends first. It
 // waits in steps to notice a pause of this process, during which the member's frames could not be read.
-func (s *session) awaitSilence(ctx context.Context) bool {
+func (s *session) awaitSilence(ctx context.Context, socket *timedSocket) bool {
 	for isAfterPause := false; ; {
 		s.mu.Lock()
 		now := time.Now()
 		if isAfterPause {
 			s.pulse.heard = now
+		} else if read := socket.opened.Add(time.Duration(socket.lastRead.Load())); read.After(s.pulse.heard) {
+			s.pulse.heard = read
 		}
 		since, limit := s.pulse.silence()
+		if s.window.hasInFlight(func(p *pending) bool { return p.size > largeBytes }) {
+			limit = max(limit, s.pulse.timeout/2) // A member confirms an upload only after each 512 KiB.
+		}
 		s.mu.Unlock()
 		left, step := since.Add(limit).Sub(now), limit/4
 		if left <= 0 {
@@ -197,7 +213,9 @@ func (s *session) write(ctx context.Context, stream stream) {
 func (s *session) nextFrame() *grovev1.ConnectRequest {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.pulse.beat(time.Now()) {
+	next := s.window.outgoing
+	isLargeNext := s.isConnected && len(next) > 0 && next[0].size > largeBytes && s.window.hasPlace(next[0])
+	if s.pulse.beat(time.Now(), isLargeNext) {
 		beat := &grovev1.Heartbeat{AcknowledgedWriteNumber: s.window.acknowledged}
 		return &grovev1.ConnectRequest{Frame: &grovev1.ConnectRequest_Heartbeat{Heartbeat: beat}}
 	}

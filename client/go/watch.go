@@ -119,6 +119,7 @@ type Watch struct {
 	unread       []Change
 	unreadBytes  int
 	isRegistered bool
+	isInSession  bool // It was registered in the current session.
 	err          error
 	// Where to resume: changes up to zxid were received, and atZxid of them had this very zxid.
 	isMoving bool
@@ -128,8 +129,8 @@ type Watch struct {
 	toSkip   int
 }
 
-// Changes returns the channel of the changes. It is closed when the context of the watch or the client ends; then Err
-// says why.
+// Changes returns the channel of the changes. It is closed when the watch has ended and its changes were read; then Err
+// says why. Cancelling the context of the watch, or closing the client, discards unread changes.
 func (w *Watch) Changes() <-chan Change {
 	return w.changes
 }
@@ -171,21 +172,22 @@ func (w *Watch) deliver(ctx context.Context, s *session) {
 	defer close(w.changes)
 	defer func() { s.removeWatch(w, context.Cause(ctx)) }()
 	for {
+		isEnded := isSignaled(w.ended)
 		change, isThere := s.nextChange(w)
 		if isThere {
 			select {
 			case w.changes <- change:
 				continue
-			case <-w.ended:
-				return
+			case <-s.closed:
 			case <-ctx.Done():
-				return
 			}
+		}
+		if isThere || isEnded {
+			return
 		}
 		select {
 		case <-w.news:
 		case <-w.ended:
-			return
 		case <-ctx.Done():
 			return
 		}
@@ -216,7 +218,6 @@ func (w *Watch) next() Change {
 func (w *Watch) end(why error) {
 	if w.err == nil {
 		w.err = why
-		w.unread = nil
 		close(w.ended)
 	}
 }

@@ -40,7 +40,7 @@ func (ws *watches) registration(w *Watch, request *grovev1.AddWatchRequest) *pen
 			w.end(ofAnswer(refusal))
 			return
 		}
-		w.isMoving = false
+		w.isMoving, w.isInSession = false, true
 		if !w.isRegistered {
 			w.isRegistered = true
 			close(w.registered)
@@ -49,10 +49,10 @@ func (ws *watches) registration(w *Watch, request *grovev1.AddWatchRequest) *pen
 	return p
 }
 
-// isCarriedOver says whether a request registers a watch that an earlier stream has had, and that must not be lost.
+// isCarriedOver says whether a request registers a watch that the session already had, and must not lose.
 func (ws *watches) isCarriedOver(p *pending) bool {
 	w := ws.all[p.request.GetAddWatch().GetWatchId()]
-	return w != nil && w.isRegistered
+	return w != nil && w.isInSession
 }
 
 func (ws *watches) completeUpTo(zxid int64) {

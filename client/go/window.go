@@ -3,7 +3,9 @@ package grove
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
+	"strconv"
 	"unicode/utf8"
 
 	"google.golang.org/protobuf/proto"
@@ -13,6 +15,7 @@ import (
 
 const (
 	frameBytesMax    = 256 << 10
+	largeBytes       = 64 << 10 // A larger request may take seconds on a slow link.
 	readsInFlightMax = 1_000
 	inFlightMax      = 100_000
 	traceBytesMax    = 4 << 10
@@ -111,6 +114,8 @@ type window struct {
 	inFlightMax     int
 	writesMax       int
 	requestBytesMax int
+	oldest          *pending // The oldest unanswered request when the last stream attached.
+	breaks          int      // The streams that have broken since it became the oldest.
 }
 
 func newWindow() window {
@@ -144,7 +149,7 @@ func (w *window) nextFrame() *grovev1.Requests {
 	for len(w.outgoing) > 0 {
 		p := w.outgoing[0]
 		if !p.isUseless() {
-			if (size > 0 && size+p.size > frameBytesMax) || !w.hasPlace(p) {
+			if (size > 0 && (size+p.size > frameBytesMax || p.size > largeBytes)) || !w.hasPlace(p) {
 				break
 			}
 			if why := w.refusal(p); why != nil {
@@ -176,13 +181,15 @@ func (w *window) refusal(p *pending) *Error {
 	case p.caller != nil && p.caller.Err() != nil:
 		return notSent(p.caller.Err())
 	case p.size > w.requestBytesMax && w.requestBytesMax > 0:
-		return failure(ErrTooLarge, "the request has %d bytes, the limit is %d", p.size, w.requestBytesMax)
+		why := failure(ErrTooLarge, "the request has %d bytes, the limit is %d", p.size, w.requestBytesMax)
+		why.Metadata = map[string]string{"limit": strconv.Itoa(w.requestBytesMax), "actual": strconv.Itoa(p.size)}
+		return why
 	}
 	return nil
 }
 
 func (w *window) hasPlace(p *pending) bool {
-	if len(w.inFlight) >= w.inFlightMax {
+	if len(w.inFlight) >= w.inFlightMax || (w.fruitless() >= fruitlessAlone && p != w.oldest && !p.isOfStream) {
 		return false
 	}
 	if p.isWrite {
@@ -226,10 +233,7 @@ func (w *window) overloaded() {
 
 // broken notes that the stream has ended: what was in flight is sent again, with the same numbers.
 func (w *window) broken() {
-	again := make([]*pending, 0, len(w.inFlight)+len(w.outgoing))
-	for _, p := range w.inFlight {
-		again = append(again, p)
-	}
+	again := slices.Collect(maps.Values(w.inFlight))
 	slices.SortFunc(again, func(a, b *pending) int { return cmp.Compare(a.request.Xid, b.request.Xid) })
 	again = append(again, w.outgoing...)
 	w.outgoing = slices.DeleteFunc(again, func(p *pending) bool { return p.isOfStream || p.isUseless() })
@@ -238,15 +242,20 @@ func (w *window) broken() {
 	w.writesInFlight = 0
 }
 
-// isWaitedFor says whether a caller waits for an answer.
-func (w *window) isWaitedFor() bool {
-	isWaited := func(p *pending) bool { return !p.isGivenUp && !p.isOfStream }
+// hasInFlight says whether a request in flight meets the condition.
+func (w *window) hasInFlight(meets func(*pending) bool) bool {
 	for _, p := range w.inFlight {
-		if isWaited(p) {
+		if meets(p) {
 			return true
 		}
 	}
-	return slices.ContainsFunc(w.outgoing, isWaited)
+	return false
+}
+
+// isWaitedFor says whether a caller waits for an answer.
+func (w *window) isWaitedFor() bool {
+	isWaited := func(p *pending) bool { return !p.isGivenUp && !p.isOfStream }
+	return w.hasInFlight(isWaited) || slices.ContainsFunc(w.outgoing, isWaited)
 }
 
 // end fails all requests, because the session has ended.

@@ -1,0 +1,39 @@
+package grove
+
+import "slices"
+
+const (
+	fruitlessAlone = 2 // From this count on, a stream carries no other request until the oldest is answered.
+	fruitlessMax   = 5 // At this count, the oldest request fails.
+)
+
+// noteOldest remembers the oldest unanswered request when a new stream starts to take requests.
+func (w *window) noteOldest() {
+	i := slices.IndexFunc(w.outgoing, func(p *pending) bool { return !p.isUseless() })
+	if i >= 0 && w.outgoing[i] != w.oldest {
+		w.oldest, w.breaks = w.outgoing[i], 0
+	}
+}
+
+// fruitless returns how many streams in a row have broken while the oldest request was waiting for its answer.
+func (w *window) fruitless() int {
+	if w.breaks == 0 || w.oldest == nil || isSignaled(w.oldest.done) {
+		return 0
+	}
+	return w.breaks
+}
+
+// failOldest stops resending a request that breaks every stream, and returns its error; nil if there is no such
+// request. A write cannot be skipped in the session's write order, so the caller must then end the session.
+func (w *window) failOldest() *Error {
+	if w.fruitless() < fruitlessMax {
+		return nil
+	}
+	why := failure(ErrSessionExpired, "the request (%d bytes) broke %d connections in a row; a proxy probably limits "+
+		"the size of requests or responses (in nginx: client_max_body_size)", w.oldest.size, fruitlessMax)
+	if w.oldest.request.WriteNumber == 0 {
+		why.Reason = string(ErrTooLarge)
+		w.giveUp(w.oldest, why)
+	}
+	return why
+}

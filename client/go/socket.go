@@ -1,0 +1,50 @@
+package grove
+
+import (
+	"context"
+	"net"
+	"sync/atomic"
+	"time"
+
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/connectivity"
+)
+
+// timedSocket records when bytes last arrived, so that a slow transfer is not mistaken for a silent member.
+type timedSocket struct {
+	net.Conn
+	opened   time.Time
+	lastRead atomic.Int64 // Nanoseconds since opened.
+}
+
+func (t *timedSocket) Read(buffer []byte) (int, error) {
+	defer func() { t.lastRead.Store(int64(time.Since(t.opened))) }()
+	return t.Conn.Read(buffer)
+}
+
+// awaitGoAway waits for GOAWAY and then opens the next socket, while the current stream still serves the session. It
+// returns false if the stream ends first.
+func (s *session) awaitGoAway(ctx context.Context, connection *grpc.ClientConn, member *address) bool {
+	attached := time.Now()
+	for state := connection.GetState(); state != connectivity.Idle && ctx.Err() == nil; state = connection.GetState() {
+		connection.WaitForStateChange(ctx, state)
+	}
+	if time.Since(attached) > time.Second {
+		s.moveDelay = 0
+	}
+	// gRPC also reports a lost connection as idle, but then the stream ends during the first pause. The pause doubles
+	// while each new connection gets GOAWAY at once.
+	first := min(max(firstDelay, 2*s.moveDelay), time.Minute)
+	for delay := first; s.nextSocket == nil && pause(ctx, delay); {
+		limited, cancel := context.WithTimeout(ctx, s.pulse.timeout/6)
+		s.nextSocket, _ = member.dial(limited, s.resolve)
+		cancel()
+		s.mu.Lock()
+		if s.moveDelay = first; s.nextSocket == nil {
+			delay = s.members.failed(s.pulse.timeout, 0)
+			member = s.members.current
+		}
+		s.mu.Unlock()
+	}
+	return s.nextSocket != nil
+}
