@@ -3,6 +3,8 @@ package grove_test
 import (
 	"context"
 	"encoding/base64"
+	"errors"
+	"fmt"
 	"strconv"
 	"sync/atomic"
 	"time"
@@ -36,6 +38,54 @@ func (p *player) hold(name string, held *grove.Held, err error) (any, error) {
 	}
 	p.locks.Store(name, held)
 	return object{"znode": held.Path, "fencingToken": strconv.FormatInt(held.FencingToken, 10)}, nil
+}
+
+func (p *player) held(name string) *grove.Held {
+	held, _ := p.locks.Load(name)
+	return held.(*grove.Held)
+}
+
+func awaitLoss(ctx context.Context, held *grove.Held) error {
+	select {
+	case <-held.Context().Done():
+	case <-ctx.Done():
+	}
+	if cause := context.Cause(held.Context()); !errors.Is(cause, grove.ErrLockLost) {
+		return fmt.Errorf("the lock is not lost; the cause of its context is %v", cause)
+	}
+	return nil
+}
+
+// renewed waits until the client is connected in another session.
+func renewed(ctx context.Context, client *grove.Client, old string) (any, error) {
+	for change := range client.States(ctx) {
+		if id := strconv.FormatInt(change.SessionID, 10); change.State == grove.StateConnected && id != old {
+			return object{"session": id}, nil
+		}
+	}
+	return nil, errors.New("the client has no new session")
+}
+
+func membersOf(names []string) object {
+	members := make([]any, len(names))
+	for i, name := range names {
+		members[i] = name
+	}
+	return object{"members": members}
+}
+
+// observe notes each member list until the client is closed.
+func (p *player) observe(group *grove.Group, name string) {
+	last := &atomic.Value{}
+	p.followers[name] = last
+	go func() {
+		for names, err := range group.Changes(context.Background()) {
+			if err != nil {
+				names = []string{err.Error()}
+			}
+			last.Store(membersOf(names))
+		}
+	}()
 }
 
 // follow notes each leader until the client is closed.

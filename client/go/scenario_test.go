@@ -1,6 +1,7 @@
 package grove_test
 
 import (
+	"cmp"
 	"context"
 	"encoding/base64"
 	"encoding/json"
@@ -9,6 +10,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -28,6 +30,10 @@ const (
 	atATime   = 8
 )
 
+var stepKeys = strings.Fields(`client result error failedOperation message mayBeApplied begin end times duringKill
+	eventually fault request open close session renewed watch events lock elect release holds lost leader follow leads
+	cache cached count join leave members observe observed keep cancel`)
+
 type object = map[string]any
 
 // TestScenarios plays client/scenarios, whose README defines each step, on members of its own.
@@ -41,35 +47,44 @@ func TestScenarios(t *testing.T) {
 	t.Setenv("GROVE_TEST_CHILD", "kill "+string(must(json.Marshal(members))(t)))
 	for _, file := range files {
 		name := strings.TrimSuffix(filepath.Base(file), ".json")
-		if strings.HasSuffix(name, ".schema") {
+		if strings.HasSuffix(name, ".schema") || !isSelected(name) {
 			continue
 		}
 		if file != files[len(files)-1] { // The last one kills a member, and the ensemble can lose only one.
-			t.Run(name+" below a root", func(t *testing.T) { play(t, file, members.Servers+"/a/root") })
+			t.Run(name+" below a root", func(t *testing.T) { play(t, file, members.Servers+"/a/root", nil) })
 		}
-		t.Run(name, func(t *testing.T) { play(t, file, members.Servers) })
+		t.Run(name, func(t *testing.T) { play(t, file, members.Servers, nil) })
 	}
 }
 
-func play(t *testing.T, file, servers string) {
+func isSelected(name string) bool {
+	return cmp.Or(os.Getenv("GROVE_SCENARIO"), name) == name
+}
+
+// play runs one file. Only the fault scenarios have a link.
+func play(t *testing.T, file, servers string, link *faultyLink) {
 	var scenario struct {
 		Needs string
 		Steps []object
 	}
 	check(json.Unmarshal(must(os.ReadFile(file))(t), &scenario))
-	if scenario.Needs != "" {
+	if scenario.Needs == "oneShotWatches" {
 		t.Skip("this client has no " + scenario.Needs)
+	} else if scenario.Needs != "" {
+		t.Fatal("unknown feature " + scenario.Needs)
 	}
 	ctx := begin(t)
-	client := open(ctx, t, servers)
+	config := grove.Config{Servers: servers, SessionTimeout: sessionTimeout, IgnoreMemberList: link != nil}
+	client := openWith(ctx, t, config)
 	if _, err := client.DeleteTree(ctx, "/s"); err != nil && !errors.Is(err, grove.ErrNoNode) {
 		t.Fatal(err)
 	}
 	must(client.Create(ctx, "/s", nil, grove.PersistentParents))(t)
+	check(client.Close())
 	p := &player{
-		servers: servers, clients: map[string]*grove.Client{}, watches: map[string]*grove.Watch{},
+		servers: servers, link: link, clients: map[string]*grove.Client{}, watches: map[string]*grove.Watch{},
 		caches: map[string]*grove.Cache{}, followers: map[string]*atomic.Value{},
-		begun: map[string]chan func() error{}, variables: object{},
+		begun: map[string]begunStep{}, variables: object{},
 	}
 	defer p.close()
 	for number, step := range scenario.Steps {
@@ -81,13 +96,20 @@ func play(t *testing.T, file, servers string) {
 
 type player struct {
 	servers   string
+	link      *faultyLink
 	clients   map[string]*grove.Client
 	watches   map[string]*grove.Watch
 	caches    map[string]*grove.Cache
 	followers map[string]*atomic.Value // Each has the last result.
 	locks     sync.Map                 // Those that a begun step acquires are stored by another goroutine.
-	begun     map[string]chan func() error
+	begun     map[string]begunStep
 	variables object
+}
+
+// begunStep is a step that runs in its own goroutine.
+type begunStep struct {
+	cancel context.CancelFunc
+	judged chan func() error
 }
 
 func (p *player) close() {
@@ -97,37 +119,67 @@ func (p *player) close() {
 }
 
 func (p *player) take(step object) error {
-	ctx, cancel := context.WithTimeout(context.Background(), stepLimit)
-	if name, isEnd := step["end"].(string); isEnd {
-		defer cancel()
-		return (<-p.begun[name])()
-	}
-	name := step["client"].(string)
-	if p.clients[name] == nil {
-		config := grove.Config{Servers: p.servers, SessionTimeout: sessionTimeout, Name: name}
-		if credential, ok := step["open"].(object); ok && credential["user"] != nil {
-			config.User, config.Password = credential["user"].(string), credential["password"].(string)
+	for key := range step {
+		if !slices.Contains(stepKeys, key) {
+			return fmt.Errorf("unknown key %q", key)
 		}
-		client, err := grove.Open(ctx, config)
-		if err != nil {
-			cancel()
+	}
+	if name, isEnd := step["end"].(string); isEnd {
+		return (<-p.begun[name].judged)()
+	} else if name, isCancel := step["cancel"].(string); isCancel {
+		p.begun[name].cancel()
+		<-p.begun[name].judged
+		return nil
+	} else if step["fault"] != nil {
+		answer, err := p.link.apply(p.fill(step["fault"]))
+		return p.judge(step, answer, err)
+	}
+	for deadline := time.Now().Add(stepLimit); ; time.Sleep(time.Millisecond) {
+		started, err := p.start(step)
+		if name, isBegun := step["begin"].(string); isBegun || err != nil {
+			p.begun[name] = started
 			return err
 		}
+		if err = (<-started.judged)(); err == nil || step["eventually"] != true || time.Now().After(deadline) {
+			return err
+		}
+	}
+}
+
+// start runs a step in its own goroutine. Go has no lock objects, so steps with an "object" share only the client.
+func (p *player) start(step object) (begunStep, error) {
+	ctx, cancel := context.WithTimeout(context.Background(), stepLimit)
+	started, name := begunStep{cancel, make(chan func() error, 1)}, step["client"].(string)
+	if p.clients[name] == nil {
+		client, err := grove.Open(ctx, p.configOf(name, step))
+		if err != nil {
+			cancel()
+			return started, err
+		}
 		p.clients[name] = client
-		p.variables["$session."+name] = strconv.FormatInt(client.SessionID(), 10)
 	}
 	act := p.action(ctx, p.clients[name], step)
-	judged := make(chan func() error, 1)
 	go func() {
 		defer cancel()
 		result, err := act()
-		judged <- func() error { return p.judge(step, result, err) }
+		started.judged <- func() error { return p.judge(step, result, err) }
 	}()
-	if begin, ok := step["begin"].(string); ok {
-		p.begun[begin] = judged
-		return nil
+	return started, nil
+}
+
+func (p *player) configOf(name string, step object) grove.Config {
+	config := grove.Config{Servers: p.servers, SessionTimeout: sessionTimeout, Name: name, IgnoreMemberList: p.link != nil}
+	options, _ := step["open"].(object)
+	config.User, _ = options["user"].(string)
+	config.Password, _ = options["password"].(string)
+	config.Continue = options["lasting"] == true
+	if ms, has := options["sessionTimeoutMs"].(float64); has {
+		config.SessionTimeout = time.Duration(ms) * time.Millisecond
 	}
-	return (<-judged)()
+	if options["link"] == true && p.link != nil {
+		config.Servers = p.link.Link
+	}
+	return config
 }
 
 // judge compares the outcome of a step with the expected one.
@@ -135,7 +187,7 @@ func (p *player) judge(step object, result any, err error) error {
 	outcome := object{"result": result, "error": nil}
 	var known *grove.Error
 	if errors.As(err, &known) {
-		outcome["error"] = known.Reason
+		outcome["error"], outcome["mayBeApplied"] = known.Reason, known.MayBeApplied
 		if index, err := strconv.Atoi(known.Metadata["failed_operation"]); err == nil {
 			outcome["failedOperation"] = float64(index)
 		}
@@ -146,7 +198,10 @@ func (p *player) judge(step object, result any, err error) error {
 		outcome["error"] = "TIMEOUT"
 	}
 	expected := object{"error": step["error"]}
-	for _, key := range []string{"result", "failedOperation"} {
+	if text, has := step["message"].(string); has && (known == nil || !strings.Contains(known.Message, text)) {
+		return fmt.Errorf("the error does not contain %q: %v", text, err)
+	}
+	for _, key := range []string{"result", "failedOperation", "mayBeApplied"} {
 		if value, has := step[key]; has {
 			expected[key] = value
 		}
@@ -159,7 +214,7 @@ func (p *player) judge(step object, result any, err error) error {
 
 func (p *player) compare(expected, actual any, where string) error {
 	if name, ok := expected.(string); ok && strings.HasPrefix(name, "$") {
-		value, isKnown := p.variables[name]
+		value, isKnown := p.variable(name)
 		if !isKnown {
 			p.variables[name] = actual
 			return nil
@@ -195,12 +250,21 @@ func (p *player) compare(expected, actual any, where string) error {
 	return nil
 }
 
+func (p *player) variable(name string) (value any, isKnown bool) {
+	if client, is := strings.CutPrefix(name, "$session."); is && p.clients[client] != nil {
+		return strconv.FormatInt(p.clients[client].SessionID(), 10), true
+	}
+	value, isKnown = p.variables[name]
+	return value, isKnown
+}
+
 // fill returns an action with the values in place of the variables.
 func (p *player) fill(template any) any {
 	switch template := template.(type) {
 	case string:
 		if strings.HasPrefix(template, "$") {
-			return p.variables[template]
+			value, _ := p.variable(template)
+			return value
 		}
 	case []any:
 		filled := make([]any, len(template))
@@ -227,9 +291,10 @@ func (p *player) action(ctx context.Context, client *grove.Client, step object) 
 	if request, ok := p.fill(step["request"]).(object); ok {
 		return p.request(ctx, client, request, step)
 	}
+	filled := p.fill(step).(object) // Later steps may bind variables while this one runs.
 	arguments := func(action string) object {
-		filled, _ := p.fill(step[action]).(object)
-		return filled
+		values, _ := filled[action].(object)
+		return values
 	}
 	text := func(value any) string {
 		result, _ := value.(string)
@@ -238,6 +303,14 @@ func (p *player) action(ctx context.Context, client *grove.Client, step object) 
 	return func() (any, error) {
 		if to := arguments("close"); to != nil {
 			return nil, client.Close()
+		} else if step["session"] != nil {
+			return object{"session": strconv.FormatInt(client.SessionID(), 10)}, nil
+		} else if old := text(filled["renewed"]); old != "" {
+			return renewed(ctx, client, old)
+		} else if to := arguments("keep"); to != nil {
+			data, _ := base64.StdEncoding.DecodeString(text(to["data"]))
+			_, err := client.Keep(ctx, text(to["path"]), data)
+			return nil, err
 		} else if to := arguments("watch"); to != nil {
 			return nil, p.watch(client, to)
 		} else if name := text(step["events"]); name != "" {
@@ -250,9 +323,12 @@ func (p *player) action(ctx context.Context, client *grove.Client, step object) 
 			held, err := client.Campaign(ctx, text(to["path"]), name)
 			return p.hold(text(to["as"]), held, err)
 		} else if name := text(step["release"]); name != "" {
-			held, _ := p.locks.Load(name)
-			held.(*grove.Held).Release()
+			p.held(name).Release()
 			return client.Sync(ctx) // It takes effect after the release.
+		} else if name := text(step["holds"]); name != "" {
+			return object{"held": p.held(name).Context().Err() == nil}, nil
+		} else if name := text(step["lost"]); name != "" {
+			return nil, awaitLoss(ctx, p.held(name))
 		} else if to := arguments("leader"); to != nil {
 			name, err := client.Leader(ctx, text(to["path"]))
 			if errors.Is(err, grove.ErrNoNode) {
@@ -262,7 +338,10 @@ func (p *player) action(ctx context.Context, client *grove.Client, step object) 
 		} else if to := arguments("follow"); to != nil {
 			p.follow(client, text(to["as"]), text(to["path"]))
 			return nil, nil
-		} else if name := text(step["leads"]); name != "" {
+		} else if to := arguments("observe"); to != nil {
+			p.observe(client.Group(text(to["path"])), text(to["as"]))
+			return nil, nil
+		} else if name := cmp.Or(text(step["leads"]), text(step["observed"])); name != "" {
 			return p.await(ctx, step, func() (any, error) { return p.followers[name].Load(), nil })
 		} else if to := arguments("cache"); to != nil {
 			cache, err := client.Cache(context.Background(), text(to["path"]))
@@ -278,11 +357,7 @@ func (p *player) action(ctx context.Context, client *grove.Client, step object) 
 			return nil, client.Group(text(to["path"])).Leave(ctx, text(to["name"]))
 		} else if to := arguments("members"); to != nil {
 			names, err := client.Group(text(to["path"])).Members(ctx)
-			members := make([]any, len(names))
-			for i, name := range names {
-				members[i] = name
-			}
-			return object{"members": members}, err
+			return membersOf(names), err
 		} else if step["open"] == nil {
 			return nil, errors.New("this step is unknown")
 		}

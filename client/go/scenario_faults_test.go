@@ -1,0 +1,58 @@
+package grove_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// TestFaultScenarios plays client/scenarios/faults on one member behind a faulty link.
+func TestFaultScenarios(t *testing.T) {
+	files := must(filepath.Glob("../scenarios/faults/*.json"))(t)
+	if len(files) == 0 {
+		t.Skip("the scenarios are not part of the module")
+	}
+	link := startLink(t)
+	for _, file := range files {
+		if name := strings.TrimSuffix(filepath.Base(file), ".json"); isSelected(name) {
+			t.Run(name, func(t *testing.T) {
+				must(link.apply(object{"mend": true}))(t)
+				play(t, file, link.Direct, link)
+			})
+		}
+	}
+}
+
+// faultyLink is a running client/scenarios/link.py.
+type faultyLink struct {
+	Direct, Link string
+	faults       *json.Encoder
+	answers      *json.Decoder
+}
+
+func startLink(t *testing.T) *faultyLink {
+	program := exec.Command("python3", "../scenarios/link.py", launcher)
+	program.Stderr = os.Stderr
+	input, output := must(program.StdinPipe())(t), must(program.StdoutPipe())(t)
+	check(program.Start())
+	t.Cleanup(func() {
+		check(input.Close())
+		must(0, program.Wait())(t)
+	})
+	link := &faultyLink{faults: json.NewEncoder(input), answers: json.NewDecoder(output)}
+	return must(link, link.answers.Decode(link))(t)
+}
+
+func (l *faultyLink) apply(fault any) (answer object, err error) {
+	if err = l.faults.Encode(fault); err == nil {
+		err = l.answers.Decode(&answer)
+	}
+	if answer["error"] != nil {
+		err = fmt.Errorf("the link: %v", answer["error"])
+	}
+	return answer, err
+}
