@@ -124,6 +124,7 @@ export class TreeCache implements AsyncDisposable {
       try {
         signal.throwIfAborted();
         await using watch = client.watch(this.#path, { recursive: true, withData: true, signal });
+        watch.resyncsAfterExpiry = true;
         const forget = client.onState((state) => this.#interrupt(watch, state));
         try {
           for (;;) {
@@ -151,15 +152,11 @@ export class TreeCache implements AsyncDisposable {
     }
   }
 
-  /**
-   * Wakes `#follow`, whose next answer proves that the cache has caught up. After an expiry the cache reads again,
-   * because the zxids of an ensemble that was set up again can look like a continuation.
-   */
+  /** Wakes `#follow`, whose next answer proves that the cache has caught up. */
   #interrupt(watch: Watch, state: State): void {
     if (state !== "connected") {
       this.#isFollowing = false;
-      const type = state === "expired" ? "resync" : "dataChanged";
-      watch.put({ type, path: this.#path, zxid: 0n, data: null, stat: undefined }); // No change at 0 is ever due.
+      watch.put({ type: "dataChanged", path: this.#path, zxid: 0n, data: null, stat: undefined }); // Zxid 0 is ignored.
     }
   }
 
@@ -226,7 +223,8 @@ function cached(path: string, data: Buffer | null, { czxid, mzxid, version }: St
 
 /** Zxids alone can repeat, in an ensemble that was set up again. */
 function isSame(a: CachedZnode | undefined, b: CachedZnode | undefined): boolean {
-  return a?.mzxid === b?.mzxid && (a?.data && b?.data ? a.data.equals(b.data) : a?.data === b?.data);
+  const isSameStat = a?.mzxid === b?.mzxid && a?.czxid === b?.czxid && a?.version === b?.version;
+  return isSameStat && (a?.data && b?.data ? a.data.equals(b.data) : a?.data === b?.data);
 }
 
 function byPath<T extends { readonly path: string }>(items: T[]): T[] {

@@ -1,5 +1,5 @@
 import type { Address } from "./address.js";
-import { ClosedError, GroveError, refusalOf, RequestTimeoutError, SessionExpiredError } from "./errors.js";
+import { ClosedError, GroveError, isBreak, refusalOf, RequestTimeoutError, SessionExpiredError } from "./errors.js";
 import type { ZoneAdvice } from "./generated/grove/v1/common.js";
 import type { ConnectResponse, Item, Opened, Response } from "./generated/grove/v1/session.js";
 import { Heartbeats } from "./heartbeats.js";
@@ -20,6 +20,9 @@ import { Pending, type Operation } from "./window.js";
 
 const NO_ANSWER = "no member has answered yet: are the addresses right, and does the client use TLS if the members do?";
 const ENDS_SESSION = new Set(["SESSION_EXPIRED", "WRONG_SECRET", "AUTH_FAILED"]);
+const FRUITLESS_MAX = 5;
+const PROXY_HINT = "a proxy probably limits the size of requests or responses (in nginx: client_max_body_size)";
+const GOAWAY_MS = { early: 1_000, step: 250, max: 60_000 };
 
 /**
  * Sends the requests of one client in order, each write exactly once, at whichever member serves it.
@@ -57,6 +60,10 @@ export class Connection {
   /** The stream has proven the client's identity, and takes requests. */
   #isReady = false;
   #wasReady = false;
+  /** The last stream could have answered requests: it was ready, and its member reported no loss of contact. */
+  #couldAnswer = false;
+  #moveDelayMs = 0;
+  #moveTimer: NodeJS.Timeout | undefined;
   readonly #tokens: Tokens | undefined;
   /** Why the client closes a session that it has never used. */
   #refusal: GroveError | undefined;
@@ -126,7 +133,7 @@ export class Connection {
   async close(limitMs: number, signal?: AbortSignal): Promise<void> {
     this.#closing ??= { until: performance.now() + this.session.lease.remainingMs(), round: this.#members.rounds + 1 };
     this.#wake();
-    if (!this.session.credential || signal?.aborted) {
+    if ((!this.session.credential && !this.session.window.oldest) || signal?.aborted) {
       this.#stop();
     }
     const limit = setTimeout(() => this.#stop(), limitMs);
@@ -162,9 +169,13 @@ export class Connection {
           throw failure;
         }
         this.#problem = failure;
-        this.states.broken(failure);
       }
-      if (this.#refusal !== undefined || this.#isFinal(this.#problem)) {
+      if (this.#problem.reason === "GOAWAY") {
+        this.session.window.broken();
+        continue; // The same address is tried at once, and only its failure is reported as a suspension.
+      }
+      this.states.broken(this.#problem);
+      if (this.#refusal !== undefined || this.#isFinal(this.#problem) || (await this.#giveUpIfFruitless())) {
         const { reason, message } = this.#problem;
         const end = reason === "WRONG_SECRET" ? new SessionExpiredError(message, "SESSION_EXPIRED") : this.#problem;
         if (end.reason !== "SESSION_EXPIRED" || !this.settings.continues) {
@@ -176,12 +187,13 @@ export class Connection {
         }
         this.#renew(end);
       }
+      const { window, lease } = this.session;
       if (this.#problem.reason === "OVERLOADED") {
-        this.session.window.overloaded();
+        window.overloaded();
       }
-      this.session.window.broken();
-      const backoff = this.#members.failed(this.session.lease.timeoutMs, this.session.lease.remainingMs());
-      const delay = Math.max(backoff, Number(this.#problem.metadata["retry_after_ms"] ?? 0));
+      window.broken();
+      const backoff = this.#members.failed(lease.timeoutMs, lease.remainingMs(), window.fruitless);
+      const delay = Math.max(backoff, Number(/^\d{1,9}$/.exec(this.#problem.metadata["retry_after_ms"] ?? "") ?? 0));
       if (this.#closing && performance.now() > this.#closing.until && this.#members.rounds > this.#closing.round) {
         break;
       }
@@ -189,6 +201,25 @@ export class Connection {
     }
     const text = "the client is closed, but no member has confirmed it: the session may remain until its timeout";
     return new ClosedError(text, "CLOSED", { unconfirmed: "true" });
+  }
+
+  /** Fails a request that breaks every stream. Returns true if that ends the session, which cannot skip a write. */
+  async #giveUpIfFruitless(): Promise<boolean> {
+    const { window, lease } = this.session;
+    const suspect = this.#couldAnswer && isBreak(this.#problem) ? window.blame() : undefined;
+    if (!suspect || window.fruitless < FRUITLESS_MAX) {
+      return false;
+    }
+    const reason = `the request (${suspect.size} bytes) broke ${FRUITLESS_MAX} connections in a row; ${PROXY_HINT}`;
+    if (suspect.isWrite) {
+      this.#problem = new SessionExpiredError(reason, "SESSION_EXPIRED");
+      lease.ended();
+      await this.#serve(this.#members.current, true).catch(() => undefined); // If closing fails, the session expires.
+    } else {
+      this.log.write("warn", "read_failed", { reason });
+      suspect.fail(new GroveError(reason, "TOO_LARGE"));
+    }
+    return suspect.isWrite;
   }
 
   #isFinal({ reason }: GroveError): boolean {
@@ -227,11 +258,11 @@ export class Connection {
   }
 
   /** Opens a stream to this member and uses it until the session is closed; is rejected when the stream ends before. */
-  async #serve(address: Address): Promise<void> {
+  async #serve(address: Address, onlyCloses = false): Promise<void> {
     const { lease } = this.session;
     const limits = this.#members.limitsMs(lease.timeoutMs, this.session.credential !== undefined, lease.remainingMs());
     let asked = now();
-    this.#wasServed = false;
+    this.#wasServed = this.#couldAnswer = false;
     const stream = new Stream(address.text, this.settings.dialer.dial(address), this.settings.headers, {
       connected: () => {
         stream.patience.limit(limits.open, "did not open the session in time");
@@ -239,7 +270,11 @@ export class Connection {
         stream.write(this.#firstFrame());
       },
       received: (frame) => {
-        if (this.#heartbeats) {
+        if (onlyCloses && frame.frame?.$case === "opened") {
+          stream.write({ $case: "close", value: { linger: undefined } });
+        } else if (onlyCloses) {
+          stream.finish();
+        } else if (this.#heartbeats) {
           this.#take(frame, stream, this.#heartbeats);
         } else if (frame.frame?.$case === "opened") {
           this.#attached(frame.frame.value, stream, asked);
@@ -254,6 +289,7 @@ export class Connection {
     try {
       await stream.ended;
     } finally {
+      clearTimeout(this.#moveTimer);
       this.#heartbeats?.stop();
       this.#heartbeats = undefined;
       this.#isReady = false;
@@ -274,12 +310,13 @@ export class Connection {
   #attached(answer: Opened, stream: Stream, asked: Moment): void {
     const { text, isConfigured } = this.#members.current;
     const cluster = answer.header?.cluster;
-    if (!isConfigured && cluster !== this.#cluster) {
-      throw new GroveError(`member ${text} belongs to the ensemble ${String(cluster)}, not ${String(this.#cluster)}`);
-    }
     const { session } = this;
     const zxid = answer.header?.zxid ?? 0n;
-    if (!session.credential && this.#wasReady && (zxid < this.#lastZxid || cluster !== this.#cluster)) {
+    const isOtherHistory = cluster !== this.#cluster || (!session.credential && zxid < this.#lastZxid);
+    if (isOtherHistory && !isConfigured) {
+      throw new GroveError(`member ${text} belongs to another ensemble: ${String(cluster)} at zxid ${String(zxid)}`);
+    }
+    if (isOtherHistory && !session.credential && this.#wasReady) {
       this.#lastZxid = zxid; // The ensemble was set up again: what the client has seen says nothing about it.
       this.watches.restart(zxid);
     }
@@ -297,6 +334,7 @@ export class Connection {
     this.knowsAllContenders = limitMs > 0;
     this.#heartbeats = new Heartbeats(stream, session.lease, asked, limitMs, () => session.window.acknowledged);
     this.#followZone(answer.zoneAdvice);
+    void this.#moveAtGoaway(stream);
     if (this.#tokens) {
       this.#tokens.restart();
       this.#problem = new RequestTimeoutError("the member has not accepted the token yet", "REQUEST_TIMEOUT");
@@ -306,18 +344,27 @@ export class Connection {
     this.#wake();
   }
 
+  /** Moves at once. If each new connection gets a GOAWAY right away, the client stays twice as long each time. */
+  async #moveAtGoaway(stream: Stream): Promise<void> {
+    const attachedMs = performance.now();
+    await stream.goaway;
+    const delayMs = performance.now() - attachedMs < GOAWAY_MS.early ? this.#moveDelayMs : 0;
+    this.#moveDelayMs = Math.min(GOAWAY_MS.max, 2 * delayMs + GOAWAY_MS.step);
+    const why = new GroveError(`member ${this.#members.current.text} asked for a new connection`, "GOAWAY");
+    this.#moveTimer = setTimeout(() => this.#closing ?? stream.fail(why), delayMs);
+  }
+
   #followZone(advice: ZoneAdvice | undefined): void {
     const { members = [], inside = false } = advice ?? {};
     if (this.#members.advise(members, inside, this.session.lease.timeoutMs) && !this.#closing) {
-      const text = `member ${this.#members.current.text} is outside of the client's zone`;
-      throw new RequestTimeoutError(text, "REQUEST_TIMEOUT");
+      throw new GroveError(`member ${this.#members.current.text} is outside of the client's zone`);
     }
   }
 
   #ready(): void {
     if (!this.#isReady && !this.#refusal) {
-      this.session.window.addFirst(this.watches.carryOver());
-      this.#isReady = this.#wasReady = true;
+      this.session.window.resume(this.watches.carryOver());
+      this.#isReady = this.#wasReady = this.#couldAnswer = true;
       this.states.connected(this.#members.current.text, this.session.id);
       this.#confirmOpened();
     }
@@ -355,6 +402,7 @@ export class Connection {
         this.#followZone(frame.value.zoneAdvice);
         break;
       case "contactChanged":
+        this.#couldAnswer &&= frame.value.inContact;
         heartbeats.contactChanged(frame.value.inContact);
         break;
       case "closed":
@@ -411,17 +459,18 @@ export class Connection {
 
   #flush(): void {
     const stream = this.#stream;
-    if (!stream || !this.#heartbeats || this.#hasSentClose) {
+    const heartbeats = this.#heartbeats;
+    if (!stream || !heartbeats || this.#hasSentClose) {
       return;
     }
     while (!stream.isBlocked) {
-      const requests =
-        this.#tokens?.nextFrame(this.session.window) ?? (this.#isReady ? this.session.window.nextFrame() : undefined);
+      const { window } = this.session;
+      const requests = this.#tokens?.nextFrame(window) ?? (this.#isReady ? window.nextFrame(heartbeats) : undefined);
       if (requests) {
         stream.write({ $case: "requests", value: requests });
       } else {
         // Close does not wait for a valid token, only for the answer to one.
-        if (this.#closing && (this.#isReady ? this.session.window.isEmpty : this.#tokens?.xid === undefined)) {
+        if (this.#closing && (this.#isReady ? window.isEmpty : this.#tokens?.xid === undefined)) {
           this.session.lease.ended(); // The session may end long before the answer arrives.
           stream.write({ $case: "close", value: { linger: undefined } });
           this.#hasSentClose = true;

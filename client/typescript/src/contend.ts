@@ -8,7 +8,9 @@ import { Held, isThere } from "./held.js";
 import { statOf, valueOf, type CallOptions, type Created, type Data } from "./model.js";
 import * as operations from "./operations.js";
 import type { Turn } from "./turn.js";
-import { abortable, patiently } from "./waiting.js";
+import { abortable, patiently, pause } from "./waiting.js";
+
+const POLL_MS = 250;
 
 /** How to contend for a lock or a leadership. */
 export interface LockOptions extends CallOptions {
@@ -135,9 +137,10 @@ class Place {
       ? session.watch(path || "/", { recursive: true, depth: 1, types: ["deleted"], signal })
       : undefined;
     const awaited = await new Contenders(session, path, signal).awaited(claim, own.path.slice(path.length + 1));
-    if (!awaited || !waits || queue) {
+    const isUnreadable = awaited?.note === undefined; // The deletion of an unreadable znode sends no event.
+    if (!awaited || !waits || queue || isUnreadable) {
       await this.#checkOwn();
-      await (awaited && queue?.next());
+      await (awaited && waits && (isUnreadable ? pause(POLL_MS, session.ended, signal) : queue?.next()));
       return !awaited;
     }
     const other = `${path}/${awaited.name}`;

@@ -1,8 +1,8 @@
 import type { Calls } from "./calls.js";
-import { GroveError, unlessMissing } from "./errors.js";
+import { BadArgumentsError, GroveError, unlessMissing } from "./errors.js";
 import { refused, signed64, text, type CallOptions, type ReadOptions } from "./model.js";
 
-/** The forms that the members accept. */
+/** The forms that the members accept. This class also allows any white space around them. */
 const NUMBER = /^([+-]?[0-9]{1,64})?$/;
 
 /** A number of 64 bits that many clients change, each change exactly once. Its znode has it as decimal text. */
@@ -38,13 +38,14 @@ export class Counter {
       NODE_EXISTS: steps.add,
       UNIMPLEMENTED: steps.readAndSet,
       BAD_VERSION: steps.readAndSet,
+      BAD_ARGUMENTS: steps.readAndSet,
     };
     for (let step = steps.add; ;) {
       try {
         return await step();
       } catch (failure) {
         const next = failure instanceof GroveError && failure !== signal?.reason ? after[failure.reason] : undefined;
-        if (!next) {
+        if (!next || (step !== steps.add && failure instanceof BadArgumentsError)) {
           throw failure;
         }
         step = next;

@@ -39,7 +39,7 @@ export class Election {
   changes({ signal }: CallOptions = {}): AsyncGenerator<Buffer | null | undefined, void, undefined> {
     return follow(this.client, this.#path, signal, async (patient) => {
       const leader = await this.#leader(patient, signal);
-      return [String(leader?.stat.czxid), leader?.data];
+      return [`${String(leader?.stat.czxid)} ${String(leader?.stat.ctimeMs)}`, leader?.data];
     });
   }
 

@@ -45,7 +45,7 @@ async function putBack(session: Calls, path: string): Promise<void> {
   let isTaken = false;
   while (!session.ended.aborted && kept.creationOf(path)) {
     try {
-      if (isTaken && (await isOwnOrAwaited(session, path))) {
+      if (isTaken && !(await awaitDeletion(session, path, (owner) => owner !== session.sessionId))) {
         return;
       }
       const creation = kept.creationOf(path);
@@ -71,16 +71,21 @@ async function putBack(session: Calls, path: string): Promise<void> {
   }
 }
 
-/** Returns true if the znode belongs to this session. Waits for the end of any other, such as the old session's. */
-async function isOwnOrAwaited(session: Calls, path: string): Promise<boolean> {
-  await using deletions = session.watch(path, { types: ["deleted"] });
-  for (let stat = await session.exists(path); stat; stat = await session.exists(path)) {
-    if (stat.ephemeralOwner === session.sessionId) {
-      return true;
+/** Waits until the path is free. Returns false as soon as `isAwaited` rejects the owner of its znode. @internal */
+export async function awaitDeletion(
+  client: Calls,
+  path: string,
+  isAwaited: (owner: bigint) => boolean,
+  signal?: AbortSignal,
+): Promise<boolean> {
+  await using deletions = client.watch(path, { types: ["deleted"], signal });
+  for (let stat = await client.exists(path, { signal }); stat; stat = await client.exists(path, { signal })) {
+    if (!isAwaited(stat.ephemeralOwner)) {
+      return false;
     }
     await deletions.next();
   }
-  return false;
+  return true;
 }
 
 function isOver(failure: unknown): boolean {

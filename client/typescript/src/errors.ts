@@ -91,7 +91,8 @@ export class ClosedError extends GroveError {}
 /** No member could be reached over TLS: see the certificates. */
 export class TlsError extends GroveError {}
 
-const CLASSES: Record<string, typeof GroveError | undefined> = {
+type Kind = typeof GroveError;
+const CLASSES: Record<string, Kind | undefined> = {
   AUTH_FAILED: AuthFailedError,
   BAD_ARGUMENTS: BadArgumentsError,
   BAD_VERSION: BadVersionError,
@@ -137,11 +138,16 @@ export function withCaller(failure: unknown, signal: AbortSignal | undefined): u
 }
 
 /** Returns the result of a call that has this signal; undefined when its znode does not exist. */
-export async function unlessMissing<T>(call: Promise<T>, signal: AbortSignal | undefined): Promise<T | undefined> {
+export function unlessMissing<T>(call: Promise<T>, signal: AbortSignal | undefined): Promise<T | undefined> {
+  return unlessFailed(NoNodeError, call, signal);
+}
+
+/** Like `unlessMissing`, for another class of errors. */
+export async function unlessFailed<T>(kind: Kind, call: Promise<T>, signal?: AbortSignal): Promise<T | undefined> {
   try {
     return await call;
   } catch (failure) {
-    if (!(failure instanceof NoNodeError) || failure === signal?.reason) {
+    if (!(failure instanceof kind) || failure === signal?.reason) {
       throw failure; // The signal of a lock that is lost has such a reason, too.
     }
     return undefined;
@@ -149,13 +155,14 @@ export async function unlessMissing<T>(call: Promise<T>, signal: AbortSignal | u
 }
 
 /** Converts the refusal of one request. */
-export function refusalOf(error: Refusal): GroveError {
+export function refusalOf(error: Refusal, isWrite = false): GroveError {
   const name = ErrorReason[error.reason] as string | undefined; // A later version may have more of them.
   const metadata = Object.fromEntries(Object.entries(error.metadata));
   if (error.failedOperation !== undefined) {
     metadata["failed_operation"] = String(error.failedOperation);
   }
-  return errorOf(name?.slice(PREFIX.length) ?? "INTERNAL", error.message, metadata);
+  const reason = name?.slice(PREFIX.length) ?? "INTERNAL";
+  return errorOf(reason, error.message, metadata, isWrite && (reason === "INTERNAL" || reason === "OUTCOME_UNKNOWN"));
 }
 
 /** Converts the end of a stream: the failure of a connection, or gRPC's status in the headers of HTTP/2. */
@@ -177,5 +184,11 @@ export function endOf(member: string, end: Error | IncomingHttpHeaders): GroveEr
   }
   const code = text("grpc-status");
   const what = code ? `gRPC status ${code} ${text("grpc-message")}` : `HTTP status ${text(":status")}`;
-  return errorOf(code === RESOURCE_EXHAUSTED ? "OVERLOADED" : "REQUEST_TIMEOUT", `member ${member}: ${what}`);
+  const reason = code === RESOURCE_EXHAUSTED ? "OVERLOADED" : "REQUEST_TIMEOUT";
+  return errorOf(reason, `member ${member}: ${what}`, { grpc: code });
+}
+
+/** Whether the transport or a proxy ended a stream with this error, and neither the member nor the client did. */
+export function isBreak({ reason, metadata }: GroveError): boolean {
+  return reason === "REQUEST_TIMEOUT" || reason === "TLS_FAILED" || "grpc" in metadata;
 }

@@ -16,6 +16,7 @@ export async function* follow<T>(
   for (;;) {
     try {
       await using watch = patient.watch(path || "/", { signal });
+      watch.resyncsAfterExpiry = true;
       do {
         watch.takeUnread(); // The read reflects them.
         const [key, state] = await read(patient);

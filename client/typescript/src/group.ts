@@ -1,8 +1,11 @@
 import type { Calls } from "./calls.js";
-import { keep } from "./ephemerals.js";
-import { unlessMissing } from "./errors.js";
+import { awaitDeletion, keep } from "./ephemerals.js";
+import { BadVersionError, NoAuthError, NodeExistsError, unlessFailed, unlessMissing } from "./errors.js";
 import { follow } from "./follow.js";
-import { parentOf, type CallOptions, type Data } from "./model.js";
+import { bytes, parentOf, type CallOptions, type Data } from "./model.js";
+import { onAbort } from "./waiting.js";
+
+const JOIN_MARGIN_MS = 2_000;
 
 /** Named members, each there as long as its session. */
 export class Group {
@@ -17,16 +20,49 @@ export class Group {
   }
 
   /**
-   * Joins until `leave` or the end of the session; with `continueAfterExpiry`, each new session joins again. Fails with
-   * `NodeExistsError` when the name is taken.
+   * Joins until `leave` or the end of the session; with `continueAfterExpiry`, each new session joins again. If another
+   * session has the name, it waits for up to twice the session timeout plus 2 s, so that a dead predecessor can expire.
+   * Fails with `NodeExistsError` if the name stays taken, or if `leave` ends the wait.
    */
-  async join(name: string, data?: Data, options: CallOptions = {}): Promise<void> {
-    await keep(this.client, `${this.#path}/${name}`, data, options);
+  async join(name: string, data?: Data, { signal }: CallOptions = {}): Promise<void> {
+    const [client, path, copy, wait] = [this.client, `${this.#path}/${name}`, bytes(data), new AbortController()];
+    const taken = new NodeExistsError(`the znode ${path} already exists`, "NODE_EXISTS", { path });
+    const isOfOther = (owner: bigint): boolean => owner !== 0n && owner !== client.sessionId;
+    const left = new NodeExistsError(`leave has ended the wait for ${path}`, "NODE_EXISTS", { path });
+    const onLeave = (leftPath: string): unknown => leftPath === path && wait.abort(left);
+    const timer = setTimeout(() => wait.abort(taken), 2 * client.lease.timeoutMs + JOIN_MARGIN_MS);
+    const forget = onAbort(signal, () => wait.abort(signal?.reason));
+    client.channel.kept.joins.add(onLeave);
+    try {
+      while (!(await unlessFailed(NodeExistsError, keep(client, path, copy, { signal }), signal))) {
+        const isFree = await awaitDeletion(client.patient(), path, isOfOther, wait.signal).catch((failure: unknown) => {
+          throw failure instanceof NoAuthError ? taken : failure;
+        });
+        wait.signal.throwIfAborted();
+        if (!isFree) {
+          throw taken;
+        }
+      }
+      if (wait.signal.reason === left) {
+        client.channel.kept.drop(path); // The create came before the leave, which deletes the znode.
+      }
+    } finally {
+      client.channel.kept.joins.delete(onLeave);
+      clearTimeout(timer);
+      forget();
+    }
   }
 
-  /** Leaves; harmless when there is no such member. */
-  async leave(name: string, options: CallOptions = {}): Promise<void> {
-    await unlessMissing(this.client.delete(`${this.#path}/${name}`, options), options.signal);
+  /** Leaves. It deletes the member's znode only if the current session owns it, and is harmless otherwise. */
+  async leave(name: string, { signal }: CallOptions = {}): Promise<void> {
+    const [client, path] = [this.client, `${this.#path}/${name}`];
+    client.channel.kept.drop(path);
+    client.channel.kept.joins.forEach((onLeave) => onLeave(path));
+    let stat = await client.exists(path, { signal });
+    while (stat?.ephemeralOwner === client.sessionId) {
+      const deleted = unlessMissing(client.delete(path, { mzxid: stat.mzxid, signal }), signal).then(() => true);
+      stat = (await unlessFailed(BadVersionError, deleted, signal)) ? undefined : await client.exists(path, { signal });
+    }
   }
 
   /** Returns the names of the members, sorted. */

@@ -51,10 +51,12 @@ export class Heartbeats {
   }
 
   #beatAfter(last: Moment): NodeJS.Timeout {
-    return setTimeout(() => this.#beat(), Math.max(0, last.steady + this.lease.timeoutMs / 3 - performance.now()));
+    return setTimeout(() => this.beat(), Math.max(0, last.steady + this.lease.timeoutMs / 3 - performance.now()));
   }
 
-  #beat(): void {
+  /** Sends a heartbeat now, and schedules the next. */
+  beat(): void {
+    this.stop();
     const sent = now();
     this.stream.write({ $case: "heartbeat", value: { acknowledgedWriteNumber: this.acknowledged() } });
     this.#timer = this.#beatAfter(sent);

@@ -12,6 +12,8 @@ type Part = Operation | CommitOperation["operation"];
 export class Kept {
   readonly #all = new Map<string, CreateRequest>();
   readonly #requested = new WeakSet<CreateRequest>();
+  /** For each unfinished `Group.join`, the function that `leave` calls with its path. */
+  readonly joins = new Set<(left: string) => void>();
 
   /** A client that does not continue keeps nothing. */
   constructor(private readonly continues: boolean) {}
@@ -30,6 +32,11 @@ export class Kept {
     if (this.continues) {
       this.#requested.add(creation);
     }
+  }
+
+  /** Stops keeping this znode. */
+  drop(path: string): void {
+    this.#all.delete(path);
   }
 
   answered(operation: Operation, { result }: Response): void {

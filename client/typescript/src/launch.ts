@@ -30,14 +30,18 @@ export async function launch(launcher: string, options: readonly string[]): Prom
   let complaint = "";
   up.stderr.on("data", (text) => (complaint = (complaint + String(text)).slice(-COMPLAINT_LENGTH_MAX)));
   up.on("error", ({ message }) => (complaint = `${message}; install Grove, and set GROVE to its bin/grove`));
-  const handles = [up, ...[up.stdout, up.stderr].filter((pipe) => pipe instanceof Socket)];
+  // The supervisor's input ends when this process dies, even by SIGKILL.
+  const supervisor = spawn("/bin/sh", ["-c", 'read -r _; kill "$0"', String(up.pid)], {
+    stdio: ["pipe", "ignore", "ignore"],
+  });
+  supervisor.on("error", () => undefined); // Without a shell, the launcher fails too, and reports it.
+  up.once("close", () => supervisor.kill());
+  const pipes = [up.stdout, up.stderr, supervisor.stdin].filter((pipe) => pipe instanceof Socket);
+  const handles = [up, supervisor, ...pipes];
   const ended = new Promise<void>((resolve) => up.once("close", () => resolve()));
-  const kill = (): void => void up.kill();
-  process.once("exit", kill);
   const failure = (what: string): GroveError => new GroveError(`${launcher} up ${what}: ${complaint.trim()}`);
   const stop = async (): Promise<void> => {
-    process.off("exit", kill);
-    kill();
+    up.kill();
     await waitFor(ended, STOP_LIMIT_MS, () => failure("did not exit"), undefined);
     rmSync(folder, { recursive: true, force: true });
   };

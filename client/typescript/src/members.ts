@@ -4,6 +4,7 @@ import { ZoneReturn } from "./zone.js";
 const FIRST_DELAY_MS = 50;
 const DELAY_MS_MAX = 1_000;
 const LIMIT_MS_MIN = 200;
+const OPENING_TIMEOUT_MS_MIN = 6_000;
 
 /**
  * Which address to try next, and how long.
@@ -99,14 +100,15 @@ export class Members {
         open: Math.max(LIMIT_MS_MIN, timeoutMs / 6, Math.min(timeoutMs / 3, leaseMs / 2)),
       };
     }
-    const [first, longest] = [Math.max(LIMIT_MS_MIN, timeoutMs / 6), (timeoutMs * 2) / 3];
-    const grown = Math.min(longest, first * this.#backoff());
-    return { connect: grown, open: hasSession ? grown : longest };
+    const baseMs = hasSession ? timeoutMs : Math.max(timeoutMs, OPENING_TIMEOUT_MS_MIN);
+    const [grown, longest] = [Math.max(LIMIT_MS_MIN, baseMs / 6) * this.#backoff(), (baseMs * 2) / 3];
+    return { connect: Math.min(longest, grown), open: hasSession ? Math.min(longest, 2 * grown) : longest };
   }
 
   /** Moves to the next address; returns the milliseconds to wait before, which are few while a lease remains. */
-  failed(timeoutMs: number, leaseMs: number): number {
-    const most = Math.min(DELAY_MS_MAX, leaseMs > 0 ? timeoutMs / 24 : Infinity, FIRST_DELAY_MS * this.#backoff());
+  failed(timeoutMs: number, leaseMs: number, fruitlessStreams = 0): number {
+    const grown = FIRST_DELAY_MS * this.#backoff() * 2 ** fruitlessStreams;
+    const most = Math.min(DELAY_MS_MAX, leaseMs > 0 ? timeoutMs / 24 : Infinity, grown);
     this.#failures += this.#isServing ? 0 : 1;
     this.#isServing = false;
     const [near] = shuffled(this.#near.splice(0));

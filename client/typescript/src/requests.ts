@@ -69,7 +69,7 @@ function send(
       }
       settled();
       if (result?.$case === "error") {
-        reject(refusalOf(result.value));
+        reject(refusalOf(result.value, pending.isWrite));
       } else {
         resolve(answer);
       }

@@ -1,7 +1,13 @@
-import { connect, type ClientHttp2Session, type ClientHttp2Stream, type IncomingHttpHeaders } from "node:http2";
+import {
+  connect,
+  constants,
+  type ClientHttp2Session,
+  type ClientHttp2Stream,
+  type IncomingHttpHeaders,
+} from "node:http2";
 import type { Socket } from "node:net";
 
-import { endOf, GroveError, RequestTimeoutError } from "./errors.js";
+import { endOf, RequestTimeoutError, type GroveError } from "./errors.js";
 import { ConnectRequest, ConnectResponse } from "./generated/grove/v1/session.js";
 import { Patience } from "./patience.js";
 
@@ -31,6 +37,8 @@ export class Stream {
   #reject!: (why: unknown) => void;
   /** Resolves when the socket is closed, after `ended`. */
   readonly closed: Promise<void>;
+  /** Resolves when the peer asks for a new connection with a graceful GOAWAY. The call continues meanwhile. */
+  readonly goaway: Promise<void>;
   readonly #connection: ClientHttp2Session;
   #call: ClientHttp2Stream | undefined;
   /** When the member is given up. */
@@ -60,6 +68,9 @@ export class Stream {
     this.#connection = connect(url, { createConnection: () => socket, settings });
     this.#connection.on("error", (failure: Error) => this.fail(endOf(member, failure)));
     this.#connection.on("close", () => this.fail(this.#late("has closed the connection")));
+    this.goaway = new Promise((resolve) => {
+      this.#connection.on("goaway", (code) => code === constants.NGHTTP2_NO_ERROR && resolve());
+    });
     this.#connection.once("remoteSettings", () => this.#attempt(() => this.#begin(headers)));
   }
 
@@ -92,7 +103,7 @@ export class Stream {
       const bytes = this.#unread.length === 1 ? (this.#unread[0] ?? chunk) : Buffer.concat(this.#unread);
       const end = PREFIX_BYTES + bytes.readUInt32BE(1);
       if (bytes[0] !== 0 || end > MESSAGE_BYTES_MAX) {
-        throw new GroveError(`member ${this.member} sent an invalid message`);
+        throw this.#late("sent an invalid message");
       }
       const isWhole = bytes.length >= end;
       this.#unread = [isWhole ? bytes.subarray(end) : bytes];

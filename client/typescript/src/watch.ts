@@ -108,6 +108,8 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   #unreadBytes = 0;
   readonly #readers = new Queue<Reader>();
   #end: End | undefined;
+  /** Whether each new session delivers a `resync`, since the ensemble may have been recreated. @internal */
+  resyncsAfterExpiry = false;
   readonly #remove: () => void;
   readonly #signal: AbortSignal | undefined;
   readonly #forgetSignal: () => void;

@@ -188,6 +188,8 @@ export class Watches {
       if (place.isOfSession) {
         this.#all.delete(id);
         place.watch.fail(why);
+      } else if (place.watch.resyncsAfterExpiry) {
+        place.watch.put(changeOf("resync", { path: place.request.path, zxid: 0n, node: undefined }, place.request));
       }
     }
   }

@@ -6,6 +6,9 @@ import { withRoot } from "./root.js";
 const FRAME_BYTES_MAX = 256 * 1024;
 const READS_IN_FLIGHT_MAX = 1_000;
 const WAITING_MAX = 100_000;
+const LARGE_BYTES = 64 * 1024;
+/** After this many fruitless streams, the oldest request is sent alone. */
+const FRUITLESS_ALONE = 2;
 const NO_TRACE = { traceparent: "", tracestate: "" };
 const WRITES: ReadonlySet<string> = new Set<NonNullable<Request["operation"]>["$case"]>([
   "add",
@@ -49,6 +52,10 @@ export class Pending {
     return this.request.xid !== 0n;
   }
 
+  get isWanted(): boolean {
+    return !this.isAbandoned || (this.isWrite && this.isNumbered);
+  }
+
   /** Makes its paths whole, before it is sent for the first time. */
   below(root: string): this {
     if (root) {
@@ -78,22 +85,44 @@ export class Window {
   #inFlightMax = WAITING_MAX;
   writesMax = 1;
   requestBytesMax = 0;
+  /** The oldest request when the last stream began or ended. */
+  #suspect: Pending | undefined;
+  /** The number of streams that carried the suspect from their start, and broke without answering it. */
+  fruitless = 0;
 
   constructor(private readonly root: string) {}
 
-  /** Adds a request at the end. */
+  /** Adds a request at the end. Locks and watches have a higher limit, so that a full queue does not reject them. */
   add(pending: Pending): void {
-    if (this.#outgoing.length + this.#inFlight.size >= WAITING_MAX) {
-      throw new OverloadedError(`too many pending requests: ${WAITING_MAX}`, "OVERLOADED", {
-        limit: String(WAITING_MAX),
-      });
+    const limit = pending.scope === "client" ? WAITING_MAX : 2 * WAITING_MAX;
+    if (this.#outgoing.length + this.#inFlight.size >= limit) {
+      throw new OverloadedError(`too many pending requests: ${limit}`, "OVERLOADED", { limit: String(limit) });
     }
     this.#outgoing.push(pending.below(this.root));
   }
 
-  /** Adds requests before all others, in this order. */
-  addFirst(requests: readonly Pending[]): void {
+  /** A new stream is ready. It sends these requests before all others, in this order. */
+  resume(requests: readonly Pending[]): void {
     this.#outgoing = new Queue([...requests.map((pending) => pending.below(this.root)), ...this.#outgoing.toArray()]);
+    this.#updateSuspect();
+  }
+
+  /** The oldest request without an answer, not counting watch registrations. */
+  get oldest(): Pending | undefined {
+    return this.#all().find((pending) => pending.isWanted && pending.scope !== "stream");
+  }
+
+  /** Records that a ready stream broke. Returns the suspect if the stream was fruitless. */
+  blame(): Pending | undefined {
+    const suspect = this.#suspect === this.oldest ? this.#suspect : undefined;
+    this.fruitless = suspect ? this.fruitless + 1 : 0;
+    return suspect;
+  }
+
+  #updateSuspect(): void {
+    const { oldest } = this;
+    this.fruitless = oldest === this.#suspect ? this.fruitless : 0;
+    this.#suspect = oldest;
   }
 
   /** Whether there is nothing to send. */
@@ -101,12 +130,12 @@ export class Window {
     return this.#outgoing.length === 0;
   }
 
-  /** Takes the requests that may be sent now. */
-  nextFrame(): Requests | undefined {
+  /** Takes the requests that may be sent now. A large request is preceded by a heartbeat. */
+  nextFrame(heartbeats: { beat(): void }): Requests | undefined {
     const requests: Request[] = [];
     let size = 0;
     for (let pending = this.#outgoing.first; pending; pending = this.#outgoing.first) {
-      if (pending.isAbandoned && !(pending.isWrite && pending.isNumbered)) {
+      if (!pending.isWanted) {
         this.#outgoing.shift();
         continue;
       }
@@ -120,6 +149,9 @@ export class Window {
         pending.fail(errorOf("TOO_LARGE", text, facts));
         continue;
       }
+      if (pending.size > LARGE_BYTES) {
+        heartbeats.beat(); // Later heartbeats wait behind the transfer.
+      }
       this.#number(pending);
       this.#inFlight.set(pending.request.xid, pending);
       this.#writesInFlight += Number(pending.isWrite);
@@ -130,7 +162,8 @@ export class Window {
   }
 
   #hasPlace(pending: Pending): boolean {
-    if (this.#inFlight.size >= this.#inFlightMax) {
+    const isAlone = this.fruitless >= FRUITLESS_ALONE && this.#inFlight.has(this.#suspect?.request.xid ?? 0n);
+    if (this.#inFlight.size >= this.#inFlightMax || (isAlone && pending.scope !== "stream")) {
       return false;
     }
     return pending.isWrite
@@ -180,6 +213,7 @@ export class Window {
     this.#outgoing = new Queue(this.#all().filter((pending) => pending.scope !== "stream"));
     this.#inFlight.clear();
     this.#writesInFlight = 0;
+    this.#updateSuspect();
   }
 
   /** The session has expired: its reads are repeated in the next one, which numbers them again. */

@@ -2,9 +2,11 @@
 import "./addresses.test.js";
 import "./imports.test.js";
 import "./lease.test.js";
+import "./progress.test.js";
 import "./installed.test.js";
 import "./recipes.test.js";
 import "./locks.test.js";
+import "./groups.test.js";
 import "./cache.test.js";
 import "./continuing.test.js";
 import "./sandbox.test.js";

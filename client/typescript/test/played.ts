@@ -39,6 +39,8 @@ export class PlayedMember extends EventEmitter implements AsyncDisposable {
   /** All that it has received. */
   readonly requests: Request[] = [];
   connections = 0;
+  /** Whether it breaks the connection instead of answering these requests. */
+  breaksAt: (requests: readonly Request[]) => boolean = () => false;
   readonly #sockets = new Set<Socket>();
   readonly #server = createServer();
   #stream: ServerHttp2Stream | undefined;
@@ -66,6 +68,11 @@ export class PlayedMember extends EventEmitter implements AsyncDisposable {
     if (this.#stream?.writable) {
       this.#stream.write(Buffer.concat([prefix, message]));
     }
+  }
+
+  /** Asks the client for a new connection, and continues to serve the stream. */
+  goAway(): void {
+    this.#stream?.session?.goaway();
   }
 
   /** Breaks all connections. */
@@ -110,7 +117,11 @@ export class PlayedMember extends EventEmitter implements AsyncDisposable {
       this.send({ $case: "heartbeatAck", value: { members: this.members, zoneAdvice: this.#advice() } });
     } else if (frame?.$case === "requests") {
       this.requests.push(...frame.value.requests);
-      frame.value.requests.forEach((request) => this.#answer(request));
+      if (this.breaksAt(frame.value.requests)) {
+        this.hangUp();
+      } else {
+        frame.value.requests.forEach((request) => this.#answer(request));
+      }
     }
     this.emit(frame?.$case ?? "");
     if (frame?.$case === "close") {

@@ -185,7 +185,7 @@ void test("a group shows who is there", async () => {
   const two = await client();
   await two.group("/group").join("b");
   assert.deepEqual((await changes.next()).value, ["b"]);
-  await assert.rejects(one.group("/group").join("b"), NodeExistsError);
+  await assert.rejects(two.group("/group").join("b"), NodeExistsError);
   await two.close();
   assert.deepEqual((await changes.next()).value, []);
   await changes.return();
