@@ -2,7 +2,9 @@
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
+import { readdirSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
+import { test } from "node:test";
 
 import { createFileRegistry, fromBinary, fromJson, toBinary, toJson, type JsonValue } from "@bufbuild/protobuf";
 import { FileDescriptorSetSchema } from "@bufbuild/protobuf/wkt";
@@ -11,20 +13,25 @@ import { Request, Response } from "../src/generated/grove/v1/session.js";
 import { AddWatchRequest, EventType, WatchMode } from "../src/generated/grove/v1/watch.js";
 import {
   GroveError,
+  NoNodeError,
   type Change,
   type ChangeType,
   type Client,
+  type ClientOptions,
   type Held,
   type TreeCache,
   type Watch,
 } from "../src/index.js";
-import { client as connect } from "./ensemble.js";
 import { ROOT } from "./folder.js";
 import { until } from "./until.js";
 
+export const SCENARIOS = resolve(ROOT, "../scenarios");
 const STEP_LIMIT_MS = 60_000;
 const AT_A_TIME = 8;
 const COUNTS = ["dataLength", "numChildren"]; // Numbers of 32 bits.
+const EXPECTATIONS = ["result", "error", "failedOperation", "message", "mayBeApplied"];
+const MODIFIERS = ["client", "begin", "times", "duringKill", "eventually"];
+const OTHER_ACTIONS = ["end", "cancel", "fault", "request", "events", "leads", "observed", "cached"];
 const CHANGES: Record<ChangeType, EventType> = {
   created: EventType.EVENT_TYPE_NODE_CREATED,
   deleted: EventType.EVENT_TYPE_NODE_DELETED,
@@ -39,8 +46,17 @@ const image = execFileSync(process.execPath, [resolve(ROOT, "node_modules/.bin/b
 const registry = createFileRegistry(fromBinary(FileDescriptorSetSchema, image));
 
 type Json = Record<string, JsonValue>;
-export interface Step extends Json {
-  readonly client: string;
+type Step = Json;
+
+/** The ensemble on which a scenario runs. */
+export interface Stage {
+  connect(options: ClientOptions, usesLink?: boolean): Promise<Client>;
+  fault?(fault: JsonValue): Promise<JsonValue>;
+}
+
+interface Opening extends Pick<ClientOptions, "user" | "password" | "sessionTimeoutMs"> {
+  readonly link?: boolean;
+  readonly lasting?: boolean;
 }
 
 /** Converts protobuf's JSON to the binary format. */
@@ -75,19 +91,51 @@ function eventOf({ type, path, zxid, data, stat }: Change): Json {
   return event;
 }
 
+/** Returns the scenario files of a directory below `client/scenarios`, in their order. */
+export function scenarioFiles(directory: string): string[] {
+  return readdirSync(resolve(SCENARIOS, directory))
+    .filter((file) => file.endsWith(".json") && !file.endsWith(".schema.json"))
+    .sort()
+    .map((file) => directory + file);
+}
+
+/** Registers the test of one file, unless `GROVE_SCENARIO` names another. */
+export function testScenario(file: string, where: string, prepare: () => Stage | Promise<Stage>): void {
+  const only = process.env["GROVE_SCENARIO"]?.replace(/\.json$/, "");
+  if (only && !`/${file}`.endsWith(`/${only}.json`)) {
+    return;
+  }
+  const text = readFileSync(resolve(SCENARIOS, file), "utf8");
+  const { title, steps, needs } = JSON.parse(text) as { title: string; steps: Step[]; needs?: string };
+  const skip = needs === "oneShotWatches" && `this client has no ${needs}`;
+  void test(`${file} ${where}: ${title}`, { skip }, async () => {
+    assert.equal(needs, undefined, "the scenario needs an unknown feature");
+    const stage = await prepare();
+    {
+      await using own = await stage.connect({});
+      await own
+        .deleteTree("/s")
+        .catch((failure: unknown) => assert.ok(failure instanceof NoNodeError, String(failure)));
+      await own.create("/s", null, { parents: "persistent" });
+    }
+    await new Player(stage).play(steps);
+  });
+}
+
 /** Plays one scenario. */
-export class Player {
+class Player {
   readonly #clients = new Map<string, Client>();
   readonly #watches = new Map<string, Watch>();
   readonly #locks = new Map<string, Held>();
   readonly #caches = new Map<string, TreeCache>();
-  /** The last report of each follower. */
-  readonly #leaders = new Map<string, Json>();
-  readonly #begun = new Map<string, Promise<unknown>>();
+  readonly #objects = new Map<string, unknown>();
+  /** The last report of each observer of an election or a group. */
+  readonly #reports = new Map<string, Json>();
+  readonly #begun = new Map<string, { problem: Promise<unknown>; controller: AbortController }>();
   /** The values of variables, which the first comparison gives them. */
   readonly #variables = new Map<string, JsonValue>();
 
-  constructor(private readonly root: string) {}
+  constructor(private readonly stage: Stage) {}
 
   async play(steps: readonly Step[]): Promise<void> {
     try {
@@ -111,40 +159,51 @@ export class Player {
   }
 
   async #take(step: Step): Promise<void> {
-    if (typeof step["end"] === "string") {
-      const problem = await this.#begun.get(step["end"]);
-      assert.equal(problem, undefined);
+    const known = [...EXPECTATIONS, ...MODIFIERS, ...OTHER_ACTIONS, ...Object.keys(ACTIONS)];
+    Object.keys(step).forEach((key) => assert.ok(known.includes(key), `the key ${key} is unknown`));
+    const { end, cancel, fault, client: name } = step;
+    if (typeof end === "string") {
+      assert.equal(await named(this.#begun, end).problem, undefined);
       return;
     }
-    let client = this.#clients.get(step.client);
-    if (!client) {
-      client = await connect({
-        name: step.client,
-        root: this.root,
-        ...(step["open"] as { user: string; password: string } | undefined),
-      });
-      this.#clients.set(step.client, client);
-      this.#variables.set(`$session.${step.client}`, String(client.sessionId));
+    if (typeof cancel === "string") {
+      const { problem, controller } = named(this.#begun, cancel);
+      controller.abort();
+      assert.equal(await problem, controller.signal.reason);
+      return;
     }
-    const outcome = this.#outcome(client, step);
+    if (fault !== undefined) {
+      this.#compare(step["result"] ?? {}, await this.stage.fault?.(this.#fill(fault)), "result");
+      return;
+    }
+    assert.ok(typeof name === "string", "the step has no client");
+    let client = this.#clients.get(name);
+    if (!client) {
+      const { link, lasting, ...options } = (step["open"] ?? {}) as Opening;
+      client = await this.stage.connect({ name, continueAfterExpiry: lasting, ...options }, link);
+      this.#clients.set(name, client);
+    }
+    const controller = new AbortController();
+    const attempt = (): Promise<void> => this.#outcome(client, step, controller.signal);
+    const outcome = step["eventually"] ? eventually(attempt) : attempt();
     if (typeof step["begin"] === "string") {
       const problem = outcome.then(
         () => undefined,
         (failure: unknown) => failure,
       );
-      this.#begun.set(step["begin"], problem);
+      this.#begun.set(step["begin"], { problem, controller });
     } else {
       await outcome;
     }
   }
 
-  async #outcome(client: Client, step: Step): Promise<void> {
+  async #outcome(client: Client, step: Step, signal: AbortSignal): Promise<void> {
     const outcome: Json = { error: null };
     try {
-      outcome["result"] = (await this.#act(client, step)) ?? null;
+      outcome["result"] = (await this.#act(client, step, signal)) ?? null;
     } catch (problem) {
       if (problem instanceof GroveError) {
-        outcome["error"] = problem.reason;
+        Object.assign(outcome, { error: problem.reason, message: problem.message, mayBeApplied: problem.mayBeApplied });
         outcome["failedOperation"] = Number(problem.metadata["failed_operation"] ?? -1);
       } else if (problem instanceof DOMException && problem.name === "TimeoutError") {
         outcome["error"] = "TIMEOUT";
@@ -152,19 +211,26 @@ export class Player {
         throw problem;
       }
     }
-    const { result, failedOperation, error = null } = step;
-    this.#compare({ error }, outcome, "the outcome");
-    for (const [name, value] of Object.entries({ result, failedOperation })) {
+    const { result, failedOperation, mayBeApplied, message, error = null } = step;
+    const text = typeof outcome["message"] === "string" ? outcome["message"] : "";
+    this.#compare({ error }, outcome, `the outcome (${text})`);
+    assert.ok(typeof message !== "string" || text.includes(message), `the message is ${text}`);
+    for (const [name, value] of Object.entries({ result, failedOperation, mayBeApplied })) {
       if (value !== undefined) {
         this.#compare(value, outcome[name], name);
       }
     }
   }
 
+  #valueOf(variable: string): JsonValue | undefined {
+    const [, client] = /^\$session\.(.*)$/.exec(variable) ?? [];
+    return client === undefined ? this.#variables.get(variable) : String(named(this.#clients, client).sessionId);
+  }
+
   /** Returns an action with the values in place of the variables. */
   #fill(template: JsonValue): JsonValue {
     if (isVariable(template)) {
-      return this.#variables.get(template) ?? assert.fail(`${template} has no value`);
+      return this.#valueOf(template) ?? assert.fail(`${template} has no value`);
     }
     if (Array.isArray(template)) {
       return template.map((value) => this.#fill(value));
@@ -179,7 +245,7 @@ export class Player {
 
   #compare(expected: JsonValue, actual: JsonValue | undefined, where: string): void {
     if (isVariable(expected)) {
-      const value = this.#variables.get(expected) ?? actual ?? null;
+      const value = this.#valueOf(expected) ?? actual ?? null;
       this.#variables.set(expected, value);
       expected = value;
     }
@@ -197,9 +263,9 @@ export class Player {
     }
   }
 
-  async #act(client: Client, step: Step): Promise<JsonValue | undefined> {
+  async #act(client: Client, step: Step, signal: AbortSignal): Promise<JsonValue | undefined> {
     if (step["request"]) {
-      return this.#requests(client, this.#fill(step["request"]) as Json, step);
+      return this.#requests(client, this.#fill(step["request"]) as Json, step, signal);
     }
     if (typeof step["events"] === "string") {
       const events: Json[] = [];
@@ -210,9 +276,9 @@ export class Player {
       }
       return events;
     }
-    const { leads, cached, result = null } = step;
-    if (typeof leads === "string") {
-      return this.#settled(result, () => this.#leaders.get(leads));
+    const { leads, observed = leads, cached, result = null } = step;
+    if (typeof observed === "string") {
+      return this.#settled(result, () => this.#reports.get(observed));
     }
     if (typeof cached === "string") {
       const nodes = (): Json[] =>
@@ -222,29 +288,22 @@ export class Player {
       return this.#settled(result, () => ({ nodes: nodes() }));
     }
     const action = Object.keys(ACTIONS).find((name) => name in step) ?? assert.fail("there is no action");
-    return ACTIONS[action]?.call(this, client, this.#fill(step[action] ?? null) as Record<string, string>);
+    return ACTIONS[action]?.call(this, client, this.#fill(step[action] ?? null) as Record<string, string>, signal);
   }
 
   /** Waits until a state is the expected one. */
   async #settled(expected: JsonValue, state: () => Json | undefined): Promise<Json | undefined> {
-    await until(() => {
-      try {
-        this.#compare(expected, state(), "result");
-        return true;
-      } catch {
-        return false;
-      }
-    });
+    await eventually(() => this.#compare(expected, state(), "result"));
     return state();
   }
 
-  async #requests(client: Client, json: Json, step: Step): Promise<JsonValue | undefined> {
+  async #requests(client: Client, json: Json, step: Step, signal: AbortSignal): Promise<JsonValue | undefined> {
     const [kind = ""] = Object.keys(json);
     const several = async (times: number): Promise<Response> => {
       const answers = Array.from({ length: times }, () => {
         const { operation } = Request.decode(encode("Request", json));
         assert.ok(operation);
-        return client.request(operation);
+        return client.request(operation, signal);
       });
       return (await Promise.all(answers)).at(-1) ?? assert.fail();
     };
@@ -275,10 +334,23 @@ export class Player {
     await client.exists("/"); // Answered after the registration.
   }
 
-  async follow(name: string, leaders: AsyncIterable<Buffer | null | undefined>): Promise<void> {
-    for await (const leader of leaders) {
-      this.#leaders.set(name, { name: leader?.toString("base64") ?? null });
+  follow<T>(name: string, states: AsyncIterable<T>, report: (state: T) => Json): Promise<undefined> {
+    const run = async (): Promise<void> => {
+      for await (const state of states) {
+        this.#reports.set(name, report(state));
+      }
+    };
+    run().catch((failure: unknown) => this.#reports.set(name, { failure: String(failure) }));
+    return Promise.resolve(undefined);
+  }
+
+  /** Returns the recipe object with this name; without a name, a new one. */
+  shared<T>(name: string | undefined, create: () => T): T {
+    if (name === undefined) {
+      return create();
     }
+    this.#objects.set(name, this.#objects.get(name) ?? create());
+    return this.#objects.get(name) as T;
   }
 
   keep(name: string, cache: TreeCache): void {
@@ -290,16 +362,40 @@ export class Player {
     return { znode: held.path, fencingToken: String(held.fencingToken) };
   }
 
-  async release(name: string): Promise<void> {
-    await this.#locks.get(name)?.release();
+  held(name: unknown): Held {
+    return named(this.#locks, name as string);
   }
+}
+
+function named<T>(values: ReadonlyMap<string, T>, name: string): T {
+  return values.get(name) ?? assert.fail(`${name} is unknown`);
+}
+
+/** Repeats a check until it passes, and otherwise reports its last failure. */
+async function eventually(check: () => unknown): Promise<void> {
+  let failure: unknown;
+  const passes = async (): Promise<boolean> => {
+    try {
+      await check();
+      return true;
+    } catch (problem) {
+      failure = problem;
+      return false;
+    }
+  };
+  await until(passes, STEP_LIMIT_MS - 1_000).catch(() => assert.fail(String(failure)));
 }
 
 const ACTIONS: Record<
   string,
-  (this: Player, client: Client, step: Record<string, string>) => Promise<JsonValue | undefined>
+  (this: Player, client: Client, step: Record<string, string>, signal: AbortSignal) => Promise<JsonValue | undefined>
 > = {
   open: () => Promise.resolve(undefined),
+  session: (client) => Promise.resolve({ session: String(client.sessionId) }),
+  async renewed(client, old: unknown) {
+    await until(() => client.isConnected && String(client.sessionId) !== old, STEP_LIMIT_MS);
+    return { session: String(client.sessionId) };
+  },
   async close(client) {
     await client.close();
     return undefined;
@@ -308,16 +404,19 @@ const ACTIONS: Record<
     await this.watch(client, step);
     return undefined;
   },
-  async lock(client, { as, path = "", timeoutMs, side, permits }) {
+  async lock(client, { as, path = "", timeoutMs, side, permits, object }, signal) {
     const waits = Number(timeoutMs) !== 0;
-    const options = { signal: timeoutMs !== undefined && waits ? AbortSignal.timeout(Number(timeoutMs)) : undefined };
+    const options = { signal: timeoutMs !== undefined && waits ? AbortSignal.timeout(Number(timeoutMs)) : signal };
+    const name = object && `${client.sessionId} ${object}`;
     let held: Held | undefined;
     if (permits !== undefined) {
-      held = await client.semaphore(path, Number(permits))[waits ? "acquire" : "tryAcquire"](options);
+      held = await this.shared(name, () => client.semaphore(path, Number(permits)))[waits ? "acquire" : "tryAcquire"](
+        options,
+      );
     } else if (side === "read") {
-      held = await client.readWriteLock(path)[waits ? "read" : "tryRead"](options);
+      held = await this.shared(name, () => client.readWriteLock(path))[waits ? "read" : "tryRead"](options);
     } else if (side === "write") {
-      held = await client.readWriteLock(path)[waits ? "write" : "tryWrite"](options);
+      held = await this.shared(name, () => client.readWriteLock(path))[waits ? "write" : "tryWrite"](options);
     } else {
       held = await client[waits ? "lock" : "tryLock"](path, options);
     }
@@ -327,8 +426,22 @@ const ACTIONS: Record<
     return this.hold(as, held);
   },
   follow(client, { as = "", path = "" }) {
-    this.follow(as, client.election(path).changes()).catch(() => undefined); // It fails when its client is closed.
-    return Promise.resolve(undefined);
+    return this.follow(as, client.election(path).changes(), (leader) => ({ name: leader?.toString("base64") ?? null }));
+  },
+  observe(client, { as = "", path = "" }) {
+    return this.follow(as, client.group(path).changes(), (members) => ({ members }));
+  },
+  async keep(client, { path = "", data = "" }, signal) {
+    await client.keepEphemeral(path, Buffer.from(data, "base64"), { signal });
+    return undefined;
+  },
+  holds(_, name) {
+    return Promise.resolve({ held: this.held(name).isCertain });
+  },
+  async lost(_, name) {
+    const { signal } = this.held(name);
+    await (signal.aborted || once(signal, "abort"));
+    return undefined;
   },
   async cache(client, { as = "", path = "" }) {
     this.keep(as, await client.cache(path));
@@ -338,18 +451,18 @@ const ACTIONS: Record<
     const counter = client.counter(path);
     return { value: String(await (delta === undefined ? counter.get() : counter.add(BigInt(delta)))) };
   },
-  async elect(client, { as, path = "", name = "" }) {
-    return this.hold(as, await client.election(path).campaign(Buffer.from(name, "base64")));
+  async elect(client, { as, path = "", name = "" }, signal) {
+    return this.hold(as, await client.election(path).campaign(Buffer.from(name, "base64"), { signal }));
   },
   async release(_, name) {
-    await this.release(name as unknown as string);
+    await this.held(name).release();
     return undefined;
   },
   async leader(client, { path = "" }) {
     return { name: (await client.election(path).leader())?.toString("base64") ?? null };
   },
-  async join(client, { path = "", name = "" }) {
-    await client.group(path).join(name);
+  async join(client, { path = "", name = "" }, signal) {
+    await client.group(path).join(name, null, { signal });
     return undefined;
   },
   async leave(client, { path = "", name = "" }) {
