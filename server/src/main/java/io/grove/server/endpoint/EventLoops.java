@@ -14,8 +14,10 @@ import io.grpc.netty.shaded.io.netty.channel.RecvByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.channel.ServerChannel;
 import io.grpc.netty.shaded.io.netty.channel.SingleThreadIoEventLoop;
 import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
+import io.grpc.netty.shaded.io.netty.channel.epoll.EpollEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollServerSocketChannel;
+import io.grpc.netty.shaded.io.netty.channel.nio.NioEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
@@ -30,19 +32,29 @@ import java.util.concurrent.TimeUnit;
  * The threads that read and write the connections of clients. Each connection belongs to one of them, and the data of
  * its streams is encoded there: any other thread would have to wake two threads instead of one.
  */
+@SuppressWarnings("deprecation") // Older supported gRPC versions bundle Netty 4.1, which lacks the replacements.
 public final class EventLoops implements AutoCloseable {
     private static final long CLOSE_MS = 500;
 
     /** A thread reads its connections again after this time of other tasks. Netty would wait for a second. */
     private static final long TASKS_MS = 5;
 
+    /** Netty 4.1 cannot run {@link Loop}. Only grove-test meets it, and then schedules tenants without fairness. */
+    private static final boolean IS_NETTY_4_1 = EventLoopGroup.class.getResource("IoEventLoop.class") == null;
+
     private final EventLoopGroup accepting = group("grove-accept", 1);
     private final EventLoopGroup serving =
             group("grove-io", Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
 
     private static EventLoopGroup group(String name, int threads) {
+        var names = new DefaultThreadFactory(name, true);
+        if (IS_NETTY_4_1) {
+            return Epoll.isAvailable()
+                    ? new EpollEventLoopGroup(threads, names)
+                    : new NioEventLoopGroup(threads, names);
+        }
         IoHandlerFactory handlers = Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
-        return new MultiThreadIoEventLoopGroup(threads, new DefaultThreadFactory(name, true), handlers) {
+        return new MultiThreadIoEventLoopGroup(threads, names, handlers) {
             @Override
             protected IoEventLoop newChild(Executor executor, IoHandlerFactory factory, Object... unused) {
                 return new Loop(this, executor, factory);
@@ -74,7 +86,7 @@ public final class EventLoops implements AutoCloseable {
 
     /** The thread of a connection, on which {@linkplain FairTenantExecutor tenants take turns}. */
     public static Executor inTurns(EventExecutor thread) {
-        return thread instanceof Loop loop ? loop.fairExecutor : thread;
+        return !IS_NETTY_4_1 && thread instanceof Loop loop ? loop.fairExecutor : thread;
     }
 
     /** Connections take turns after each buffer. They would reset this number if they got Netty's own class. */
@@ -82,7 +94,6 @@ public final class EventLoops implements AutoCloseable {
         private final RecvByteBufAllocator buffers = new AdaptiveRecvByteBufAllocator().maxMessagesPerRead(1);
 
         @Override
-        @SuppressWarnings("deprecation") // Netty's interface returns this type.
         public Handle newHandle() {
             return buffers.newHandle();
         }
@@ -93,7 +104,7 @@ public final class EventLoops implements AutoCloseable {
         return builder.bossEventLoopGroup(accepting)
                 .workerEventLoopGroup(serving)
                 .channelFactory(() -> listener(limit))
-                .withChildOption(ChannelOption.RECVBUF_ALLOCATOR, new OneBuffer());
+                .withChildOption(ChannelOption.RCVBUF_ALLOCATOR, new OneBuffer());
     }
 
     /** A server of any other protocol that uses these threads. */
@@ -101,7 +112,7 @@ public final class EventLoops implements AutoCloseable {
         return new ServerBootstrap()
                 .group(accepting, serving)
                 .channelFactory(() -> listener(limit))
-                .childOption(ChannelOption.RECVBUF_ALLOCATOR, new OneBuffer());
+                .childOption(ChannelOption.RCVBUF_ALLOCATOR, new OneBuffer());
     }
 
     private static ServerChannel listener(ConnectionLimit limit) {

@@ -8,8 +8,7 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.ChannelPipeline;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.FixedRecvByteBufAllocator;
-import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
+import io.grpc.netty.shaded.io.netty.channel.nio.NioEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import io.grpc.netty.shaded.io.netty.util.concurrent.Future;
@@ -19,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** A port with threads and a limit of connections of its own, so that its clients delay those of no other port. */
+@SuppressWarnings("deprecation") // Older supported gRPC versions bundle Netty 4.1, which lacks the replacements.
 public final class HttpListener implements AutoCloseable {
     /**
      * All that one read brings is decoded, and waits in memory. Netty's largest read holds a thousand requests, so a
@@ -34,8 +34,7 @@ public final class HttpListener implements AutoCloseable {
 
     /** With this name and number of threads; no port is bound yet. */
     public HttpListener(String name, int threads) {
-        loops = new MultiThreadIoEventLoopGroup(
-                threads, new DefaultThreadFactory(name, true), NioIoHandler.newFactory());
+        loops = new NioEventLoopGroup(threads, new DefaultThreadFactory(name, true));
     }
 
     /**
@@ -48,7 +47,7 @@ public final class HttpListener implements AutoCloseable {
         ChannelFuture binding = new ServerBootstrap()
                 .group(loops)
                 .channel(NioServerSocketChannel.class)
-                .childOption(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(READ_BYTES_MAX))
+                .childOption(ChannelOption.RCVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(READ_BYTES_MAX))
                 .childHandler(new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel channel) {

@@ -2,11 +2,10 @@ package io.grove.server.peer;
 
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
-import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
-import io.grpc.netty.shaded.io.netty.channel.epoll.EpollIoHandler;
+import io.grpc.netty.shaded.io.netty.channel.epoll.EpollEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollSocketChannel;
-import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
+import io.grpc.netty.shaded.io.netty.channel.nio.NioEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.concurrent.Executor;
@@ -28,10 +27,11 @@ final class PeerLoop implements Executor {
     private static final long CHECK_MS = 10;
     private static final long CLOSE_MS = 500;
 
-    private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(
-            1,
-            new DefaultThreadFactory("grove-peer-grpc", true),
-            Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+    private final DefaultThreadFactory threads = new DefaultThreadFactory("grove-peer-grpc", true);
+
+    @SuppressWarnings("deprecation") // Older supported gRPC versions bundle Netty 4.1, which lacks the replacement.
+    private final EventLoopGroup loop =
+            Epoll.isAvailable() ? new EpollEventLoopGroup(1, threads) : new NioEventLoopGroup(1, threads);
 
     /** Makes a connection and its calls use this thread. */
     NettyChannelBuilder serve(NettyChannelBuilder connection) {

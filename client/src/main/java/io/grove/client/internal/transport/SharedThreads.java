@@ -2,11 +2,9 @@ package io.grove.client.internal.transport;
 
 import io.grpc.netty.shaded.io.netty.channel.EventLoop;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
-import io.grpc.netty.shaded.io.netty.channel.IoHandlerFactory;
-import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
-import io.grpc.netty.shaded.io.netty.channel.epoll.EpollIoHandler;
-import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
+import io.grpc.netty.shaded.io.netty.channel.epoll.EpollEventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.nio.NioEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.util.concurrent.FastThreadLocalThread;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
@@ -57,10 +55,13 @@ public final class SharedThreads {
     }
 
     /** The event loop for one more client's network and timers, until {@link #leaveLoop}. */
+    @SuppressWarnings("deprecation") // Older supported gRPC versions bundle Netty 4.1, which lacks the replacement.
     synchronized EventLoop takeLoop() {
         if (loops == null) {
-            IoHandlerFactory network = Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
-            loops = new MultiThreadIoEventLoopGroup(PROCESSORS, daemons("grove-client"), network);
+            ThreadFactory threads = daemons("grove-client");
+            loops = Epoll.isAvailable()
+                    ? new EpollEventLoopGroup(PROCESSORS, threads)
+                    : new NioEventLoopGroup(PROCESSORS, threads);
         }
         users++;
         return loops.next();
