@@ -89,6 +89,7 @@ class Line:
         self._host, self._port = address.split(":")
         self._writers: set[asyncio.StreamWriter] = set()
         self.is_cut = False
+        self.refuses_new = False
         self.refusal = asyncio.Event()
         self.drops_answers = False
         self.address = ""
@@ -98,6 +99,10 @@ class Line:
         return grove.Client(self.address, session_timeout=SESSION_TIMEOUT, learn_members=False, **options)
 
     async def _serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        if self.refuses_new:
+            self.refusal.set()
+            writer.close()
+            return
         try:
             far_reader, far_writer = await asyncio.open_connection(self._host, self._port)
         except OSError:  # The member is dead.

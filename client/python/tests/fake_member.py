@@ -119,11 +119,9 @@ class FakeMember:
             return {"error": {"reason": common_pb2.ERROR_REASON_OVERLOADED, "metadata": {"tenant": self.full_tenant}}}
         if operation == "create":
             return {"create": {"path": f"{request.create.path}0000000000", "stat": stat}}
-        if operation in ("exists", "list_children"):
-            return (
-                {"error": {"reason": self.read_refusals.pop()}} if self.read_refusals else {operation: {"stat": stat}}
-            )
-        return {operation: {}}
+        if operation in ("exists", "list_children", "scan") and self.read_refusals:
+            return {"error": {"reason": self.read_refusals.pop()}}
+        return {operation: {"stat": stat} if operation in ("exists", "list_children") else {}}
 
 
 @asynccontextmanager

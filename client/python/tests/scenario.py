@@ -4,15 +4,19 @@ from __future__ import annotations
 
 import asyncio
 import base64
+import json
 import os
+import subprocess
+import sys
 from collections.abc import AsyncGenerator, Awaitable, Callable
+from contextlib import AbstractContextManager
 from pathlib import Path
 from typing import Any
 
 from google.protobuf import json_format
 
 import grove
-from conftest import Ensemble
+from conftest import LAUNCHER, SESSION_TIMEOUT
 from grove._timeout import timeout
 from grove.v1 import common_pb2, session_pb2, watch_pb2
 
@@ -20,6 +24,57 @@ FOLDER = Path(__file__).parents[2] / "scenarios"
 FEATURES = {"oneShotWatches": False}
 STEP_LIMIT = 60
 AT_A_TIME = 8
+POLL_INTERVAL = 0.05
+EXPECTATIONS = ("result", "failedOperation", "mayBeApplied")
+MODIFIERS = {"client", "begin", "times", "duringKill", "eventually", "error", "message", *EXPECTATIONS}
+
+
+class Link(AbstractContextManager["Link"]):
+    """The process `link.py`: one member, and a link to it that suffers faults."""
+
+    def __init__(self) -> None:
+        command = [sys.executable, str(FOLDER / "link.py"), LAUNCHER]
+        self._process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+        self.addresses = self._answer()
+
+    def _answer(self) -> Any:
+        assert self._process.stdout
+        return json.loads(self._process.stdout.readline())
+
+    async def apply(self, fault: Any) -> Any:
+        print(json.dumps(fault), file=self._process.stdin, flush=True)
+        answer = await asyncio.to_thread(self._answer)
+        assert "error" not in answer, answer["error"]
+        return answer
+
+    def __exit__(self, *_: object) -> None:
+        self._process.communicate()
+
+
+class Holder:
+    """A task that holds a lock in `async with` until it is told to release it."""
+
+    def __init__(self, lock: grove.Lock) -> None:
+        self.held: asyncio.Future[grove.Held] = asyncio.get_running_loop().create_future()
+        self.release = asyncio.Event()
+        self.task = asyncio.create_task(self._hold(lock))
+
+    async def _hold(self, lock: grove.Lock) -> None:
+        async with lock as held:
+            self.held.set_result(held)
+            await self.release.wait()
+
+    async def acquired(self) -> grove.Held:
+        outcomes: set[asyncio.Future[Any]] = {self.task, self.held}
+        try:
+            await asyncio.wait(outcomes, return_when=asyncio.FIRST_COMPLETED)
+        except asyncio.CancelledError:
+            self.task.cancel()
+            await asyncio.wait({self.task})
+            raise
+        if self.task.done():
+            self.task.result()
+        return self.held.result()
 
 
 class Variables:
@@ -85,15 +140,17 @@ def _text(data: bytes | None) -> str | None:
 class Player:
     """Plays one scenario."""
 
-    def __init__(self, ensemble: Ensemble, root: str) -> None:
+    def __init__(self, servers: str, root: str, link: Link | None = None) -> None:
         self._root = root
-        self._ensemble = ensemble
+        self._servers = servers
+        self._link = link
         self._clients: dict[str, grove.Client] = {}
         self._watches: dict[str, grove.Watch] = {}
-        self._locks: dict[str, grove.Lock] = {}
+        self._objects: dict[tuple[grove.Client, str], grove.Lock] = {}
+        self._holders: dict[str, Holder] = {}
         self._caches: dict[str, grove.Cache] = {}
-        self._followers: dict[str, AsyncGenerator[bytes | None, None]] = {}
-        self._leaders: dict[str, bytes | None] = {}
+        self._followers: dict[str, AsyncGenerator[Any, None]] = {}
+        self._last: dict[str, Any] = {}
         self._begun: dict[str, asyncio.Task[None]] = {}
         self._variables = Variables()
 
@@ -106,28 +163,58 @@ class Player:
                 except Exception as problem:
                     raise AssertionError(f"step {number}, {str(step)[:300]}: {problem!r}") from problem
         finally:
+            tasks = [*self._begun.values(), *(holder.task for holder in self._holders.values())]
+            for task in tasks:
+                task.cancel()
+            await asyncio.gather(*tasks, return_exceptions=True)
             for follower in self._followers.values():
                 await follower.aclose()
             await asyncio.gather(*(client.close() for client in self._clients.values()))
 
     async def _take(self, step: dict[str, Any]) -> None:
+        actions = step.keys() - MODIFIERS
+        assert len(actions) == 1, f"a step needs one action, not {actions}"
+        assert actions <= {"end", "cancel", "fault", "request", "events", "leads", "observed", "cached", *_ACTIONS}
+        for name, client in self._clients.items():
+            self._variables.set(f"$session.{name}", str(client.session_id))
         if "end" in step:
             await self._begun.pop(step["end"])
-            return
-        name = step["client"]
-        if name not in self._clients:
-            credential = step.get("open", {})
-            self._clients[name] = await self._ensemble.client(name=name, root=self._root, **credential).open()
-            self._variables.set(f"$session.{name}", str(self._clients[name].session_id))
-        outcome = self._outcome(self._clients[name], step)
-        if "begin" in step:
-            self._begun[step["begin"]] = asyncio.create_task(outcome, name="begun")
-            await asyncio.sleep(0)  # It has made its request when the next step begins.
+        elif "cancel" in step:
+            task = self._begun.pop(step["cancel"])
+            task.cancel()
+            await asyncio.wait({task})
+            assert task.cancelled(), "the step had ended before"
+        elif "fault" in step:
+            assert self._link
+            answer = await self._link.apply(self._variables.fill(step["fault"]))
+            self._variables.compare(step.get("result", {}), answer, "the answer")
+        elif "begin" in step:
+            self._begun[step["begin"]] = asyncio.create_task(self._outcome(await self._client(step), step))
+            for _ in range(3):  # It has made its request, also from another task, when the next step begins.
+                await asyncio.sleep(0)
         else:
-            await outcome
+            await self._outcome(await self._client(step), step)
+
+    async def _client(self, step: dict[str, Any]) -> grove.Client:
+        if (name := step["client"]) not in self._clients:
+            options = dict(step.get("open", {}))
+            servers = self._link.addresses["link"] if self._link and options.pop("link", False) else self._servers
+            options["session_timeout"] = options.pop("sessionTimeoutMs", SESSION_TIMEOUT * 1000) / 1000
+            client = grove.Client(servers, name=name, root=self._root, learn_members=not self._link, **options)
+            self._clients[name] = await client.open()
+            self._variables.set(f"$session.{name}", str(client.session_id))
+        return self._clients[name]
 
     async def _outcome(self, client: grove.Client, step: dict[str, Any]) -> None:
-        outcome: dict[str, Any] = {"error": None}
+        while step.get("eventually"):
+            try:
+                return await self._compare(client, step)
+            except AssertionError:
+                await asyncio.sleep(POLL_INTERVAL)
+        return await self._compare(client, step)
+
+    async def _compare(self, client: grove.Client, step: dict[str, Any]) -> None:
+        outcome: dict[str, Any] = {"error": None, "message": ""}
         try:
             outcome["result"] = await self._act(client, step)
         except TimeoutError:
@@ -136,8 +223,11 @@ class Player:
             outcome["error"] = problem.reason
             outcome["failedOperation"] = int(problem.metadata.get("failed_operation", -1))
             outcome["message"] = str(problem)
-        expected = {key: step[key] for key in ("result", "failedOperation") if key in step}
+            is_unknown = isinstance(problem, grove.OutcomeUnknownError)
+            outcome["mayBeApplied"] = is_unknown or problem.metadata.get("applied") == "perhaps"
+        expected = {key: step[key] for key in EXPECTATIONS if key in step}
         self._variables.compare({"error": step.get("error"), **expected}, outcome, "the outcome")
+        assert step.get("message", "") in outcome["message"], outcome["message"]
 
     async def _act(self, client: grove.Client, step: dict[str, Any]) -> Any:
         if "request" in step:
@@ -145,7 +235,9 @@ class Player:
         if "events" in step:
             return [_event(await self._watches[step["events"]].next()) for _ in step["result"]]
         if "leads" in step:
-            return await self._leads(step["leads"], step["result"])
+            return await self._followed(step["leads"], step["result"], lambda name: {"name": _text(name)})
+        if "observed" in step:
+            return await self._followed(step["observed"], step["result"], lambda names: {"members": names})
         if "cached" in step:
             return await self._cached(step["cached"], step["result"])
         action = next(name for name in _ACTIONS if name in step)
@@ -196,30 +288,55 @@ class Player:
         else:
             sides = {None: client.lock, "read": client.read_lock, "write": client.write_lock}
             lock = sides[arguments.get("side")](path, timeout=limit)
+        if "object" in arguments:
+            lock = self._objects.setdefault((client, arguments["object"]), lock)
         return await self._hold(arguments["as"], lock)
 
     async def _elect(self, client: grove.Client, arguments: dict[str, Any]) -> dict[str, str]:
         return await self._hold(arguments["as"], client.election(arguments["path"], _bytes(arguments["name"])))
 
     async def _hold(self, name: str, lock: grove.Lock) -> dict[str, str]:
-        held = await lock.__aenter__()
-        self._locks[name] = lock
+        holder = self._holders[name] = Holder(lock)
+        held = await holder.acquired()
         return {"znode": str(held.znode), "fencingToken": str(held.fencing_token)}
 
     async def _release(self, client: grove.Client, name: str) -> None:
-        await self._locks.pop(name).__aexit__(None, None, None)
+        self._holders[name].release.set()
+        await self._holders[name].task
         await client.sync()  # A release does not wait for its answer, and the next step may be another client's.
 
     async def _leader(self, client: grove.Client, arguments: dict[str, Any]) -> dict[str, str | None]:
         return {"name": _text(await client.election(arguments["path"]).leader())}
 
+    async def _lost(self, client: grove.Client, name: str) -> None:
+        await self._holders[name].held.result().lost.wait()
+
+    async def _holds(self, client: grove.Client, name: str) -> dict[str, bool]:
+        return {"held": self._holders[name].held.result().is_certain}
+
+    async def _session(self, client: grove.Client, _: Any) -> dict[str, str]:
+        return {"session": str(client.session_id)}
+
+    async def _renewed(self, client: grove.Client, old: str) -> dict[str, str]:
+        async for state in client.states():
+            if state is grove.State.CONNECTED and client.session_id not in (0, int(old)):
+                return {"session": str(client.session_id)}
+        raise AssertionError("the client has ended")
+
+    async def _keep(self, client: grove.Client, arguments: dict[str, Any]) -> None:
+        await client.create(arguments["path"], _bytes(arguments["data"]), mode=grove.CreateMode.EPHEMERAL, keep=True)
+
     async def _follow(self, client: grove.Client, arguments: dict[str, Any]) -> None:
         follower = self._followers[arguments["as"]] = client.election(arguments["path"]).leaders()
-        self._leaders[arguments["as"]] = await anext(follower)
+        self._last[arguments["as"]] = await anext(follower)
 
-    async def _leads(self, name: str, expected: Any) -> Any:
-        while (found := {"name": _text(self._leaders[name])}) != expected:
-            self._leaders[name] = await anext(self._followers[name])
+    async def _observe(self, client: grove.Client, arguments: dict[str, Any]) -> None:
+        follower = self._followers[arguments["as"]] = client.group(arguments["path"]).changes()
+        self._last[arguments["as"]] = await anext(follower)
+
+    async def _followed(self, name: str, expected: Any, result: Callable[[Any], Any]) -> Any:
+        while (found := result(self._last[name])) != expected:
+            self._last[name] = await anext(self._followers[name])
         return found
 
     async def _cache(self, client: grove.Client, arguments: dict[str, Any]) -> None:
@@ -253,6 +370,12 @@ _ACTIONS: dict[str, Callable[[Player, grove.Client, Any], Awaitable[Any]]] = {
     "lock": Player._lock,
     "elect": Player._elect,
     "release": Player._release,
+    "lost": Player._lost,
+    "holds": Player._holds,
+    "session": Player._session,
+    "renewed": Player._renewed,
+    "keep": Player._keep,
+    "observe": Player._observe,
     "leader": Player._leader,
     "follow": Player._follow,
     "cache": Player._cache,

@@ -201,3 +201,8 @@ def test_a_member_that_cannot_start_says_why() -> None:
         Member(launcher="/no/grove").start()
     with pytest.raises(RuntimeError, match="no-such-setting"):
         Member(settings={"no-such-setting": "1"}).start()
+
+
+def test_a_counter_adds_to_any_number_that_it_reads(grove_client: grove.sync.Client) -> None:
+    grove_client.create("/n", "\ufeff +007\n".encode())
+    assert grove_client.counter("/n").add(1) == 8

@@ -9,6 +9,7 @@ import pytest
 import grove
 from conftest import SESSION_TIMEOUT, Ensemble, line_to
 from grove import operations
+from grove._timeout import timeout
 from grove.v1.session_pb2 import Request
 from grove.v1.tree_pb2 import SetRequest
 
@@ -163,3 +164,42 @@ async def test_gives_up_on_a_member_that_is_silent() -> None:
 def test_refuses_what_is_no_address(servers: str) -> None:
     with pytest.raises(ValueError, match="address"):
         grove.Client(servers)
+
+
+async def cancel_at_every_await(task: asyncio.Task[None]) -> None:
+    """As a cancel scope of anyio does."""
+    while task.cancel():  # noqa: ASYNC110 - one cancellation in each iteration of the loop
+        await asyncio.sleep(0)
+    assert task.cancelled()
+
+
+async def test_cleanup_survives_repeated_cancellation(grove_servers: str) -> None:
+    ready = asyncio.Event()
+
+    async def use(client: grove.Client) -> None:
+        async with client.lock("/x"), client.cache("/c"), client.watch("/w"):
+            await client.group("/g").join("me")
+            try:
+                ready.set()
+                await asyncio.Event().wait()
+            finally:
+                await client.group("/g").leave("me")
+
+    async def with_own_client() -> None:
+        async with grove.Client(grove_servers, session_timeout=600) as own:
+            await own.create("/own", mode=grove.CreateMode.EPHEMERAL)
+            await use(own)
+
+    async with grove.Client(grove_servers) as client:
+        for work in (use(client), with_own_client()):
+            ready.clear()
+            task = asyncio.create_task(work)
+            await ready.wait()
+            await cancel_at_every_await(task)
+            for _ in range(3):  # The leave reads before it deletes.
+                await client.sync()
+            assert not client._linked().watches._all
+            assert await client.ephemerals() == []
+        async with timeout(5), client.watch("/own") as changes:  # Much less than the session timeout.
+            if await client.exists("/own"):
+                await changes.next()

@@ -130,8 +130,7 @@ async def test_kept_ephemerals_return_unless_the_program_deleted_them(grove_memb
         async with s.expiry():
             await s.other.group("/g").join("taken")
             leaving = asyncio.create_task(group.leave("late"))
-        with pytest.raises(grove.SessionExpiredError):
-            await leaving
+        await leaving
         assert await s.client.ephemerals() == ["/g/changed", "/g/refused"]
         assert (await s.client.get("/g/changed")).data == b"new"
         async with s.client.watch("/g/taken", types=[ChangeType.CREATED], with_data=True) as watch:
@@ -232,3 +231,64 @@ async def test_closes_between_two_sessions(grove_member: Member, grove_servers: 
         grove_member.expire(client.session_id)
         await until(states, State.EXPIRED)
     assert [state async for state in states] == [State.CLOSED]
+
+
+async def test_a_kept_ephemeral_returns_with_its_last_acl(grove_member: Member, grove_servers: str) -> None:
+    async with scene(grove_member, grove_servers) as s:
+        entry = grove.AclEntry("world", "anyone", "ra")
+        await s.client.create("/x", mode=CreateMode.EPHEMERAL, keep=True)
+        await s.client.set_acl("/x", [entry])
+        async with s.expiry():
+            pass
+        assert (await s.client.get_acl("/x")).entries == (entry,)
+
+
+async def test_a_cancelled_join_is_not_kept(grove_member: Member, grove_servers: str) -> None:
+    async with scene(grove_member, grove_servers) as s, s.other.watch("/g/a") as watch:
+        s.line.drops_answers = True
+        joining = asyncio.create_task(s.client.group("/g").join("a"))
+        await watch.next()
+        joining.cancel()
+        s.line.drops_answers = False
+        s.line.cut()
+        s.line.mend()
+        assert await s.client.ephemerals() == ["/g/a"]
+        async with s.expiry():
+            pass
+        assert await s.client.ephemerals() == []
+
+
+async def test_close_between_two_sessions_answers_earlier_calls(grove_member: Member, grove_servers: str) -> None:
+    async with grove.Client(grove_servers, lasting=True) as client:
+        states = client.states()
+        await anext(states)
+        grove_member.expire(client.session_id)
+        await until(states, State.EXPIRED)
+        created, _ = await asyncio.gather(client.create("/x"), client.close())
+        assert created.path == "/x"
+
+
+async def test_a_new_session_survives_bad_arguments_and_a_watch_without_room() -> None:
+    async with fake_member() as member, grove.Client(member.address, session_timeout=60, lasting=True) as client:
+        watch = await client.watch("/x").__aenter__()
+        member.refuse("SESSION_EXPIRED")
+        member.refusal, member.has_room_for_watches = "BAD_ARGUMENTS", False
+        for _ in range(3):
+            await member.peers.get()
+        member.refusal = ""
+        with pytest.raises(grove.OverloadedError):
+            await watch.next()
+        await client.sync()
+
+
+async def test_a_new_session_avoids_a_learned_address_that_is_behind() -> None:
+    async with fake_member() as own, fake_member() as behind:
+        own.members = [behind.address]
+        async with grove.Client(own.address, session_timeout=60, lasting=True) as client:
+            own.send(heartbeat_ack={"zxid": 50})
+            await client.sync()
+            own.refuse("SESSION_EXPIRED")
+            own.refusal = "NO_LEADER"
+            for _ in range(2):
+                await behind.peers.get()
+            assert client.state is State.EXPIRED

@@ -9,6 +9,7 @@ import pytest
 
 import grove
 from fake_member import CZXID, fake_member
+from grove import _window
 from grove._lease import Heartbeats, Lease, Moment
 from grove.v1 import common_pb2
 
@@ -153,3 +154,29 @@ async def test_unread_changes_are_limited_by_their_bytes() -> None:
             await client.sync()
             change = await changes.next()
         assert (change.type, change.zxid) == (grove.ChangeType.RESYNC, 3)
+
+
+async def test_recipes_bypass_a_full_queue(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(_window, "_WAITING_MAX", 2)
+    async with fake_member() as member, grove.Client(member.address, session_timeout=60) as client:
+        calls = client.sync(), client.sync(), client.sync(), client.lock("/x").__aenter__()
+        outcomes = await asyncio.gather(*calls, return_exceptions=True)
+        assert [type(outcome) for outcome in outcomes] == [int, int, grove.OverloadedError, grove.Held]
+
+
+async def test_a_write_with_an_internal_error_may_be_applied() -> None:
+    async with fake_member() as member, grove.Client(member.address, session_timeout=60) as client:
+        member.answers_requests = False
+        writing = asyncio.create_task(client.set("/x", b""))
+        error = {"reason": common_pb2.ERROR_REASON_INTERNAL}
+        member.send(items={"items": [{"response": {"xid": (await member.request("set")).xid, "error": error}}]})
+        with pytest.raises(grove.GroveError) as failure:
+            await writing
+        assert failure.value.metadata["applied"] == "perhaps"
+
+
+async def test_the_first_load_of_a_cache_is_repeated() -> None:
+    async with fake_member() as member, grove.Client(member.address, session_timeout=60) as client:
+        member.read_refusals = [common_pb2.ERROR_REASON_COMPACTED]
+        async with client.cache("/x"):
+            assert not member.read_refusals

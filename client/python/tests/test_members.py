@@ -118,3 +118,7 @@ async def test_moves_to_its_zone_at_once_and_returns_later() -> None:
             await client.set("/x", b"")
             assert (await beside.request("set")).write_number == 1
             assert far.peers.qsize() == 1
+
+
+def test_opening_has_time_although_the_session_timeout_is_short() -> None:
+    assert Members(["a:1"]).limits(1, has_session=False, lease=0) == (6, 4)

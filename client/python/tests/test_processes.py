@@ -7,6 +7,7 @@ import contextlib
 import json
 import multiprocessing
 import os
+import select
 import subprocess
 import sys
 import urllib.request
@@ -83,3 +84,15 @@ async def test_the_service_outlasts_the_leader_and_its_session() -> None:
         assert tokens[0] < tokens[1]
         names = [instance.name for instance in instances]
         assert [ask(url) for url in urls] == [{"greeting": "hi", "visits": n, "instances": names} for n in (5, 6)]
+
+
+def test_a_member_ends_when_the_test_process_is_killed(tmp_path: Path) -> None:
+    """The launcher is a stand-in that holds a pipe open for as long as it runs."""
+    launcher, alive = tmp_path / "grove", tmp_path / "alive"
+    os.mkfifo(alive)
+    launcher.write_text(f"""#!/bin/sh\nexec 3>'{alive}'\necho '{{"servers": "a:1"}}'\nexec sleep {TEST_LIMIT}\n""")
+    launcher.chmod(0o755)
+    program = "import os, sys, grove.testing as t; m = t.Member(launcher=sys.argv[1]).start(); os.kill(os.getpid(), 9)"
+    with subprocess.Popen([sys.executable, "-c", program, launcher]) as test, alive.open() as pipe:
+        assert test.wait() == -9
+        assert select.select([pipe], [], [], TEST_LIMIT / 4)[0]

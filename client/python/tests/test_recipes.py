@@ -227,7 +227,65 @@ async def test_a_group_shows_who_is_there(ensemble: Ensemble) -> None:
             await two.group("/group").join("b")
             assert await anext(changes) == ["b"]
             with pytest.raises(grove.NodeExistsError):
-                await one.group("/group").join("b")
+                await two.group("/group").join("b")
         assert await anext(changes) == []
         await changes.aclose()
         await one.group("/group").leave("b")
+
+
+async def test_tasks_that_share_a_semaphore_release_their_own_permits(grove_servers: str) -> None:
+    async with grove.Client(grove_servers) as client:
+        limit = client.semaphore("/x", 3)
+        async with limit as own:
+            with pytest.raises(RuntimeError, match="not reentrant"):
+                await limit.__aenter__()
+            handed_over = await asyncio.create_task(limit.__aenter__())
+            await asyncio.create_task(limit.__aexit__(None, None, None))
+            assert (own.is_certain, handed_over.is_certain) == (True, False)
+        assert await client.ephemerals() == []
+
+
+@pytest.mark.parametrize("permits", [1, 2])
+async def test_waits_for_a_contender_that_it_may_not_read(grove_servers: str, permits: int) -> None:
+    async with grove.Client(grove_servers) as client:
+        [hidden] = await contend(client, "/x/lock-", b"slots=%d" % permits)
+        await client.set_acl(hidden, [grove.AclEntry("world", "anyone", "a")])
+        if permits > 1:
+            await contend(client, "/x/lock-", b"slots=2")
+        client._opened().turns.are_reliable = False  # It has to read, as after a reconnect.
+        waiter = asyncio.create_task(client.semaphore("/x", permits).__aenter__())
+        for _ in range(12):  # Each comes after one more request of the waiter.
+            await client.sync()
+        assert not waiter.done()
+        await client.delete(hidden)
+        assert (await waiter).is_certain
+
+
+async def test_a_lock_with_foreign_naming_has_data(grove_servers: str) -> None:
+    async with grove.Client(grove_servers) as client, client.lock("/x", naming=grove.Naming.CURATOR) as held:
+        assert (await client.get(held.znode)).data == b"exclusive"
+
+
+async def test_leave_ends_a_waiting_join_and_spares_the_holder(grove_servers: str) -> None:
+    async with grove.Client(grove_servers) as holder, grove.Client(grove_servers, session_timeout=600) as client:
+        await holder.group("/g").join("a")
+        await holder.create("/g/persistent")
+        with pytest.raises(grove.NodeExistsError):
+            await client.group("/g").join("persistent")
+        joining = asyncio.create_task(client.group("/g").join("a"))
+        for _ in range(4):
+            await client.sync()
+        assert not joining.done()
+        await client.group("/g").leave("a")
+        assert await holder.ephemerals() == ["/g/a"]
+        await holder.group("/g").leave("a")
+        with pytest.raises(grove.NodeExistsError):
+            await joining
+
+
+async def test_a_join_follows_a_leave_that_was_called_before(grove_servers: str) -> None:
+    async with grove.Client(grove_servers) as client:
+        group = client.group("/g")
+        await group.join("a")
+        await asyncio.gather(group.leave("a"), group.join("a", b"again"))
+        assert (await client.get("/g/a")).data == b"again"

@@ -11,14 +11,18 @@ from typing import Any
 
 import pytest
 
-from conftest import Ensemble, new_ensemble
-from grove import CreateParents, errors
-from scenario import FEATURES, FOLDER, Player
+from conftest import SESSION_TIMEOUT, Ensemble, new_ensemble
+from grove import Client, CreateParents, errors
+from scenario import FEATURES, FOLDER, Link, Player
 
 FILES = sorted(FOLDER.glob("*.json"))
 FILES = [file for file in FILES if not file.name.endswith(".schema.json")]
 # Each one also runs below a root, except the last: the ensemble can lose only one member.
 RUNS = [(file, "/a/root") for file in FILES[:-1]] + [(file, "/") for file in FILES]
+FAULTS = sorted(FOLDER.glob("faults/*.json"))
+if ONLY := os.environ.get("GROVE_SCENARIO"):
+    RUNS, FAULTS = [run for run in RUNS if run[0].stem == ONLY], [file for file in FAULTS if file.stem == ONLY]
+    assert RUNS or FAULTS, f"there is no scenario {ONLY}"
 
 
 def load(file: Path) -> Any:
@@ -37,11 +41,27 @@ def members() -> Iterator[Ensemble]:
 
 @pytest.mark.parametrize(("file", "root"), RUNS, ids=[file.stem + root for file, root in RUNS])
 async def test_scenario(members: Ensemble, file: Path, root: str) -> None:
+    await play(file, members.servers, root)
+
+
+@pytest.fixture(scope="module")
+def link() -> Iterator[Link]:
+    with Link() as started:
+        yield started
+
+
+@pytest.mark.parametrize("file", FAULTS, ids=[file.stem for file in FAULTS])
+async def test_fault_scenario(link: Link, file: Path) -> None:
+    await link.apply({"mend": True})
+    await play(file, link.addresses["direct"], "/", link)
+
+
+async def play(file: Path, servers: str, root: str, link: Link | None = None) -> None:
     scenario = load(file)
-    if not FEATURES.get(scenario.get("needs", ""), True):
+    if "needs" in scenario and not FEATURES[scenario["needs"]]:
         pytest.skip(f"this client has no {scenario['needs']}")
-    async with members.client(root=root) as client:
+    async with Client(servers, root=root, session_timeout=SESSION_TIMEOUT, learn_members=not link) as client:
         with contextlib.suppress(errors.NoNodeError):
             await client.delete_tree("/s")
         await client.create("/s", parents=CreateParents.PERSISTENT)
-    await Player(members, root).play(scenario)
+    await Player(servers, root, link).play(scenario)

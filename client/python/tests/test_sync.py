@@ -3,7 +3,9 @@ from __future__ import annotations
 import itertools
 import sys
 import threading
+from concurrent.futures import ThreadPoolExecutor
 from types import FrameType
+from typing import Any
 
 import pytest
 
@@ -90,3 +92,29 @@ def test_elections_and_groups_work_without_asyncio(ensemble: Ensemble) -> None:
         group.leave("a")
         assert next(changes) == []
     changes.close()  # Also after the client.
+
+
+@pytest.mark.parametrize("kind", ["lock", "read_lock", "semaphore", "election"])
+def test_threads_share_one_object(grove_client: grove.sync.Client, kind: str) -> None:
+    holders = {"read_lock": 4, "semaphore": 2}.get(kind, 1)
+    shared = getattr(grove_client, kind)("/x", *([holders] if kind == "semaphore" else []))
+    together = threading.Barrier(holders, timeout=60)
+
+    def work(_: int) -> bool:
+        with shared as held:
+            together.wait()
+            with pytest.raises(RuntimeError, match="not reentrant"), shared:
+                pass
+            grove_client.sync()
+            return bool(held.is_certain)
+
+    with ThreadPoolExecutor(4) as pool:
+        assert all(pool.map(work, range(8)))
+    grove_client.sync()
+    assert grove_client.ephemerals() == []
+
+
+def test_a_lock_decorates_a_function(grove_client: grove.sync.Client) -> None:
+    lock: Any = grove_client.lock("/x")
+    locked = lock(grove_client.ephemerals)
+    assert [len(locked()) for _ in range(2)] == [1, 1]

@@ -58,6 +58,9 @@ class Engine:
         if not self.loop.is_closed:
             try:
                 self.loop.run(self.client.close())
+            except BaseException:  # Only a second interrupt leaves the session to expire.
+                self.loop.run(self.client.close())
+                raise
             finally:
                 self.loop.close()
 

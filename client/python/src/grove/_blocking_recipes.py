@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import threading
 from collections.abc import Callable, Generator
 from types import TracebackType
 
@@ -119,35 +120,46 @@ class Attempt:
             raise
 
 
-class Election:
-    """One of several candidates leads: `with client.election("/x", b"me") as leadership`."""
+class Shared:
+    """A lock object that threads can share: each `with` is a contender of its own."""
 
-    def __init__(self, engines: Engines, make: Callable[[grove.Client], grove.Election]) -> None:
-        """Made by `Client.election`."""
+    def __init__(self, engines: Engines, make: Callable[[grove.Client], grove.Lock]) -> None:
+        """Made by `Client`."""
         self._engines = engines
         self._make = make
-        self._leading: Attempt | None = None
+        self._holders: dict[threading.Thread, Attempt] = {}
 
     def __enter__(self) -> Held:
-        """Wait until this candidate leads."""
-        if self._leading:
-            raise RuntimeError("this candidate is already the leader; create a new one")
+        """Wait for the lock or the leadership. An exception of a signal handler leaves no znode behind."""
+        if (thread := threading.current_thread()) in self._holders:
+            raise RuntimeError("this lock is not reentrant; create a new one")
         attempt = Attempt(self._engines.get(), self._make)
         try:
-            leadership = attempt.acquire()
+            held = attempt.acquire()
         except BaseException:
             attempt.release()
             raise
-        self._leading = attempt
-        return leadership
+        self._holders[thread] = attempt
+        return held
 
     def __exit__(
         self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
     ) -> None:
-        """Resign."""
-        attempt, self._leading = self._leading, None
-        if attempt:
+        """Release this thread's acquisition, or else an ended thread's, or the oldest."""
+        if (owner := threading.current_thread()) not in self._holders:
+            owner = min(list(self._holders), key=lambda thread: thread.is_alive(), default=owner)
+        if attempt := self._holders.pop(owner, None):
             attempt.release()
+
+
+class Lock(Shared, contextlib.ContextDecorator):
+    """A lock or a semaphore, which can also decorate a function."""
+
+
+class Election(Shared):
+    """One of several candidates leads: `with client.election("/x", b"me") as leadership`."""
+
+    _make: Callable[[grove.Client], grove.Election]
 
     def leader(self) -> bytes | None:
         """Return the name of the present leader; None when there is no candidate."""

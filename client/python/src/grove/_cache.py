@@ -75,7 +75,7 @@ class Cache:
         watch = self._watch = self._client.watch(self._path, recursive=True, with_data=True)._of_a_copy()
         await watch.__aenter__()
         try:
-            await self._load(self._client)
+            await repeated(lambda: self._load(self._client), self._client._request_timeout)
         except BaseException:
             watch._remove()
             raise

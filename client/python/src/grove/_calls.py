@@ -76,7 +76,8 @@ class Calls(Requests):
         kept = self._linked().kept
         if not kept or mode is not CreateMode.EPHEMERAL or if_exists is not IfExists.FAIL:
             raise ValueError("keep needs a client with lasting=True, CreateMode.EPHEMERAL, and no if_exists")
-        return await self._apply(operation, observer=kept.creating(operation.request))
+        with kept.creating(operation.request) as observer:
+            return await self._apply(operation, observer=observer)
 
     async def set(self, path: str, data: bytes | None, *, version: int | None = None, mzxid: int | None = None) -> Stat:
         """Set the data of a znode. With `version` or `mzxid`, raises `BadVersionError` when it has another one."""

@@ -42,7 +42,7 @@ class Claim:
     def data(self, naming: Naming) -> bytes | None:
         if self.role is Role.READER:
             return _SHARED
-        if self.role is Role.WRITER and Naming(naming) is not Naming.GROVE:
+        if self.role in (Role.LOCK, Role.WRITER) and Naming(naming) is not Naming.GROVE:
             return b"exclusive"  # Curator fails on a contender without data.
         return b"slots=%d" % self.permits if self.permits > 1 else None
 

@@ -45,7 +45,8 @@ class Counter:
         try:
             return await self._client.add(self._path, delta)
         except errors.GroveError as problem:
-            if problem.reason != "UNIMPLEMENTED":  # That is the answer before feature level 2.
+            # Members cannot add before feature level 2, and accept fewer forms of a number than `get` does.
+            if problem.reason not in ("UNIMPLEMENTED", "BAD_ARGUMENTS"):
                 raise
         while True:
             znode = await self._client.get(self._path)

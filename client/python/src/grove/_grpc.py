@@ -12,7 +12,7 @@ import socket
 import ssl
 import struct
 from collections import deque
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from typing import Any, cast
 from urllib.parse import unquote
 
@@ -37,8 +37,11 @@ _STATUS = {"4": "DEADLINE_EXCEEDED", "8": "RESOURCE_EXHAUSTED", "12": "UNIMPLEME
 class _Connection(H2Connection):
     """A GOAWAY without an error lets the call continue, but `h2` would refuse every later frame."""
 
+    goaway: asyncio.Event
+
     def _receive_frame(self, frame: Any) -> list[events.Event]:
         if frame.type == _GOAWAY and not frame.error_code and frame.last_stream_id >= _STREAM:
+            self.goaway.set()
             return []
         return super()._receive_frame(frame)
 
@@ -72,7 +75,9 @@ class Call(asyncio.Protocol):
     def __init__(self, member: str, tls: ssl.SSLContext | None) -> None:
         self._member = member
         self._tls = tls
+        self.on_bytes: Callable[[], None] = lambda: None
         self._h2 = _Connection(H2Configuration(header_encoding="latin-1"))
+        self.goaway = self._h2.goaway = asyncio.Event()
         self._transport: asyncio.Transport | None = None
         self._received = _Buffer()
         self._headers: dict[Any, Any] = {}
@@ -83,6 +88,8 @@ class Call(asyncio.Protocol):
 
     async def connect(self) -> None:
         """Resolve the member's name, and return when one of its addresses speaks HTTP/2."""
+        if self._is_ready:
+            return
         host, _, port = self._member.rpartition(":")
         host = host.strip("[]")
         name = host.removesuffix(".") if self._tls else None  # A certificate has the name without the dot of the root.
@@ -154,6 +161,7 @@ class Call(asyncio.Protocol):
     def data_received(self, data: bytes) -> None:
         if self._end:
             return
+        self.on_bytes()
         try:
             for event in self._h2.receive_data(data):
                 self._take(event)
@@ -195,7 +203,7 @@ class Call(asyncio.Protocol):
     def _broken(self, why: Exception | str) -> None:
         is_tls = isinstance(why, ssl.SSLError) and not isinstance(why, ssl.SSLEOFError)
         text = f"member {self._member}: UNAVAILABLE: {str(why) or repr(why)}"
-        self._finish(errors.GroveError.of("TLS_FAILED" if is_tls else "REQUEST_TIMEOUT", text))
+        self._finish(errors._break(text, "TLS_FAILED" if is_tls else "REQUEST_TIMEOUT"))
 
     def _finish(self, why: errors.GroveError) -> None:
         self._end = self._end or why

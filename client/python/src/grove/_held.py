@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import logging
+import time
 from collections.abc import Awaitable, Callable
 from typing import TypeVar
 
@@ -141,14 +142,14 @@ class OwnZnode:
                 await asyncio.sleep(_DELAY_MAX)
 
 
-async def repeated(reads: Callable[[], Awaitable[T]]) -> T:
+async def repeated(reads: Callable[[], Awaitable[T]], limit: float | None = None) -> T:
     """Make the reads of a recipe, and again as long as a member refuses them only for the moment."""
-    delay = _FIRST_DELAY
+    delay, began = _FIRST_DELAY, time.monotonic()
     while True:
         try:
             return await reads()
         except errors.GroveError as problem:
-            if problem.reason not in _PASSING:
+            if problem.reason not in _PASSING or (limit and time.monotonic() - began > limit):
                 raise
             _LOG.info("event=read_retried reason=%r", str(problem))
         await asyncio.sleep(delay)

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import copy
 import logging
-from collections.abc import Callable, Coroutine
+from collections.abc import Callable, Coroutine, Iterator
 from typing import Any
 
 from grove import errors
@@ -19,7 +20,7 @@ _DELAY_MAX = 2.0
 
 
 class Kept:
-    """Sees the client's own writes: a znode returns with the data that was set last, and not after its deletion."""
+    """Sees the client's own writes: a znode returns with its last data and ACL, and not after its deletion."""
 
     def __init__(self) -> None:
         self._all: dict[str, tree_pb2.CreateRequest] = {}
@@ -28,21 +29,28 @@ class Kept:
         self._deletions: dict[asyncio.Event, Callable[[str], bool]] = {}
         """Those without an answer, and which paths each one concerns."""
 
-    def creating(self, request: tree_pb2.CreateRequest) -> Observer:
-        """Keep this znode, if its creation succeeds."""
+    @contextlib.contextmanager
+    def creating(self, request: tree_pb2.CreateRequest) -> Iterator[Observer]:
+        """Keep this znode, if its creation succeeds while the caller waits."""
         again = tree_pb2.CreateRequest()
         again.CopyFrom(request)
         again.if_exists = tree_pb2.IF_EXISTS_FAIL
         if again.create_parents == tree_pb2.CREATE_PARENTS_NO:  # A container disappears with its last child.
             again.create_parents = tree_pb2.CREATE_PARENTS_PERSISTENT
-        self._creations += 1
+        is_wanted = True
 
         def answered(response: session_pb2.Response | None) -> None:
-            self._creations -= 1
-            if response is not None and not response.HasField("error"):
+            if is_wanted and response is not None and not response.HasField("error"):
                 self._all[again.path] = again
 
-        return answered
+        self._creations += 1
+        try:
+            yield answered
+        finally:
+            self._creations, is_wanted = self._creations - 1, False
+
+    def forget(self, path: str) -> None:
+        self._all.pop(path, None)
 
     def observer(self, request: session_pb2.Request) -> Observer | None:
         """Return what has to see the outcome of another request."""
@@ -64,7 +72,7 @@ class Kept:
             # Between two sessions the znode is missing, and its deletion counts all the same.
             if refusal is None or (refusal == common_pb2.ERROR_REASON_NO_NODE and not is_commit):
                 for path in [*filter(is_deleted, self._all if trees else paths)]:
-                    self._all.pop(path, None)
+                    self.forget(path)
             if response is not None and refusal is None:
                 for part, result in zip(parts, response.commit.results if is_commit else [response], strict=False):
                     self._written(part, result)
@@ -75,6 +83,8 @@ class Kept:
 
     def _written(self, part: Any, result: Any) -> None:
         """One operation has succeeded."""
+        if isinstance(part, session_pb2.Request) and (kept := self._all.get(part.set_acl.path)):
+            kept.acl.CopyFrom(part.set_acl.acl)
         if part.HasField("add"):
             written = tree_pb2.SetRequest(path=part.add.path, data=b"%d" % result.add.value)
         elif part.HasField("set"):
@@ -121,8 +131,5 @@ class Kept:
 
 def _send(session: Session, request: tree_pb2.CreateRequest) -> Pending:
     pending = Pending(session_pb2.Request(create=request))
-    try:
-        session.send(pending)
-    except errors.GroveError as problem:
-        pending.fail(problem)
+    session.send(pending)
     return pending

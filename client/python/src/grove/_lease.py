@@ -76,7 +76,7 @@ class Heartbeats:
         self._interval = interval
         self._answer_limit = answer_limit
         self._unanswered: deque[Moment] = deque()
-        self._frames = 0
+        self._arrivals = 0
 
     def due_in(self) -> float:
         """Seconds until the next heartbeat; not positive when it is due."""
@@ -91,8 +91,8 @@ class Heartbeats:
         return self._unanswered.popleft() if self._unanswered else None
 
     def heard(self) -> None:
-        """A frame has arrived."""
-        self._frames += 1
+        """Bytes have arrived, also if they are only a part of a message or an HTTP/2 control frame."""
+        self._arrivals += 1
 
     async def until_silent(self) -> None:
         """Return when nothing has arrived for the limit, while a heartbeat waited for its answer or to be sent.
@@ -103,6 +103,6 @@ class Heartbeats:
         while silent_steps < _STEPS:
             if not self._unanswered:
                 await asyncio.sleep(self.due_in())
-            frames = self._frames
+            arrivals = self._arrivals
             await asyncio.sleep(self._answer_limit / _STEPS)
-            silent_steps = silent_steps + 1 if frames == self._frames else 0
+            silent_steps = silent_steps + 1 if arrivals == self._arrivals else 0

@@ -3,16 +3,21 @@
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import contextvars
 import os
+import time
 from collections.abc import Coroutine
 from typing import Any
+from weakref import WeakValueDictionary
 
 from grove import errors
 from grove._kept import Kept
 from grove._session import Session, Settings
 from grove._states import State, States
 from grove._watches import Watches
+
+_CANCELLATION_DELAY_MAX = 1.0
 
 
 class Link:
@@ -24,7 +29,9 @@ class Link:
         self.kept = Kept() if is_lasting else None
         self.watches = Watches(lambda request: self.session.send_of_stream(request))
         self._settings = settings
-        self._is_closing = False
+        self.joins: WeakValueDictionary[str, asyncio.Event] = WeakValueDictionary()  # By path; `leave` sets it.
+        self.leaves: WeakValueDictionary[str, asyncio.Task[None]] = WeakValueDictionary()
+        self._closing: asyncio.Task[None] | None = None
         self._background: set[asyncio.Task[None]] = set()
         self.session: Session = Session(settings, self.watches, self._changed)
 
@@ -35,7 +42,7 @@ class Link:
             return
         if isinstance(session.end, errors.SessionExpiredError):
             self.states.change(State.EXPIRED, session.id)
-            if self.kept and not self._is_closing:
+            if self.kept and not self._closing:
                 self._track(session.task)
                 self.session = Session(self._settings, self.watches, self._changed, former=session)
                 self.watches.next_session()
@@ -54,12 +61,25 @@ class Link:
         return task
 
     async def close(self, limit: float) -> None:
-        """Close the session, and end all tasks."""
-        self._is_closing = True
+        """Close the session, and end all tasks. Cancellation does not stop that.
+
+        A cancelled caller still waits briefly, because its event loop may end as soon as it returns.
+        """
+        if not self._closing:
+            self.session.begin_closing()
+            self._closing = asyncio.create_task(self._close(limit), name="grove-close")
         try:
-            await self.session.close(limit)
-        finally:
-            for task in self._background:
-                task.cancel()
+            await asyncio.wait({self._closing})
+        except asyncio.CancelledError:
+            end = time.monotonic() + _CANCELLATION_DELAY_MAX
+            while not self._closing.done() and time.monotonic() < end:
+                with contextlib.suppress(asyncio.CancelledError):  # anyio cancels every await.
+                    await asyncio.wait({self._closing}, timeout=end - time.monotonic())
+            raise
+
+    async def _close(self, limit: float) -> None:
+        await self.session.until_closed(limit)
+        for task in self._background:
+            task.cancel()
         if self._background:
             await asyncio.wait(self._background)

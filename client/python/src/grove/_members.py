@@ -16,6 +16,7 @@ _FIRST_DELAY = 0.05
 _DELAY_MAX = 1.0
 _DOUBLINGS_MAX = 10
 _LIMIT_MIN = 0.2
+_OPENING_TIMEOUT_MIN = 6.0  # Nothing can expire yet, so a short session timeout must not exclude slow links.
 
 
 def is_address(text: str) -> bool:
@@ -64,6 +65,11 @@ class Members:
         """The number of attempts in which every address has its turn."""
         return 2 * max(len(self._configured), len(self._learned)) if self._learned else len(self._configured)
 
+    @property
+    def is_learned(self) -> bool:
+        """Whether the user has not named the current address."""
+        return self.current not in self._configured
+
     def learn(self, addresses: Iterable[str]) -> None:
         """Replace the learned addresses by those that the current member has named."""
         if self._learns:
@@ -90,6 +96,7 @@ class Members:
                 min(timeout / 3, max(timeout / 6, lease / 2)),
             )
             return max(_LIMIT_MIN, connect), max(_LIMIT_MIN, attach)
+        timeout = timeout if has_session else max(timeout, _OPENING_TIMEOUT_MIN)
         longest = timeout * 2 / 3
         if not has_session:
             return max(_LIMIT_MIN, timeout / self.round_length), longest
@@ -107,13 +114,13 @@ class Members:
         Another ensemble says the same. So a learned address is believed only when the lease is over, and no configured
         address has given an answer of its own since.
         """
-        if self.current in self._configured:
+        if not self.is_learned:
             return True
         if self._to_ask is None:
             self._to_ask = set(self._configured)
         return not self._to_ask and not has_lease
 
-    def failed(self, timeout: float, lease: float) -> float:
+    def failed(self, timeout: float, lease: float, fruitless: int = 0) -> float:
         """Move to the next address; returns the seconds to wait before, which are few while a lease remains."""
         if self._to_ask:
             self._to_ask.discard(self.current)
@@ -125,7 +132,7 @@ class Members:
             self.current = kind[0]
         kind.remove(self.current)
         kind.append(self.current)
-        most = min(_DELAY_MAX, timeout / (24 if lease else 12), _FIRST_DELAY * self._growth)
+        most = min(_DELAY_MAX, timeout / (24 if lease else 12), _FIRST_DELAY * max(self._growth, 1 << fruitless))
         self.failures += 1
         return random.uniform(0, most)
 

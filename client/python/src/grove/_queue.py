@@ -37,6 +37,7 @@ class Queue:
     def __init__(self, client: Calls, path: str) -> None:
         self._client = client
         self._path = path
+        self.has_unreadable = False  # Such a contender causes no events.
 
     async def everyone(self) -> list[str]:
         """Return the names of all contenders, in order."""
@@ -84,7 +85,7 @@ class Queue:
             prefix = _parts(name)[0]
             by_name = Claim.of(prefix, None)
             is_at_end = prefix == "lock-" and name in (earlier[0], earlier[-1])
-            if by_name and (by_name.kind != own.kind or is_at_end) and (znode := await self.read(name)):
+            if by_name and (by_name.kind != own.kind or is_at_end) and (znode := await self.read(name, optional=True)):
                 claims[name] = Claim.of(prefix, znode.data)
         return claims
 
@@ -92,6 +93,7 @@ class Queue:
         try:
             entries = await self._client.list_children(self._path or "/", with_data=True, ephemeral=True)
         except errors.NoAuthError:  # A contender that this client may not read is still waited for.
+            self.has_unreadable = True
             return dict.fromkeys(await self._names())
         return {entry.name: Claim.of(_parts(entry.name)[0], entry.data) for entry in entries}
 
@@ -101,12 +103,17 @@ class Queue:
                 text = f"{self._path} is in use as {other.kind}, and cannot also be {own.kind}"
                 raise errors.BadArgumentsError(text, "BAD_ARGUMENTS", {"path": self._path})
 
-    async def read(self, name: str) -> Znode | None:
-        """Return the znode of a contender, or None when it is gone."""
+    async def read(self, name: str, *, optional: bool = False) -> Znode | None:
+        """Return the znode of a contender; None when it is gone, or when it is optional and may not be read."""
         try:
             return await self._client.get(f"{self._path}/{name}")
+        except errors.NoAuthError:
+            if not optional:
+                raise
+            self.has_unreadable = True
         except errors.NoNodeError:
-            return None
+            pass
+        return None
 
     def _listing(self, **options: Any) -> tree_pb2.ListChildrenRequest:
         return tree_pb2.ListChildrenRequest(path=self._path or "/", filter=tree_pb2.CHILD_FILTER_EPHEMERAL, **options)

@@ -103,7 +103,10 @@ class Requests:
                 raise errors.OutcomeUnknownError(text, "OUTCOME_UNKNOWN") from None
             raise errors.RequestTimeoutError(text, "REQUEST_TIMEOUT") from None
         if response.HasField("error"):
-            raise errors.of_answer(response.error)
+            error = errors.of_answer(response.error)
+            if error.reason == "INTERNAL" and request.write_number:
+                error.metadata = {**error.metadata, "applied": "perhaps"}
+            raise error
         return response
 
     async def _read_in_any_session(self, request: session_pb2.Request) -> session_pb2.Response:
@@ -115,6 +118,7 @@ class Requests:
                     raise
 
     async def _answer(self, pending: Pending) -> session_pb2.Response:
+        pending.is_of_call = self._request_timeout is not None
         try:
             self._opened().send(pending)
         except errors.GroveError:

@@ -3,8 +3,11 @@
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import logging
 import random
+import re
+import time
 from collections.abc import Callable
 from dataclasses import dataclass
 
@@ -24,7 +27,10 @@ from grove.v1 import common_pb2, session_pb2
 _LOG = logging.getLogger("grove")
 _CONTACT_GRACE = 1.0
 _REOPEN_DELAY_MAX = 0.2  # The sessions of many clients may expire at once.
+_GOAWAY_SOON = 1.0
+_GOAWAY_PAUSE_MAX = 60.0
 _NO_ANSWER = "no member has answered yet: are the addresses right, and does the client use TLS if the members do?"
+_PROXY_LIMIT = "a proxy probably limits the size of requests or responses (in nginx: client_max_body_size)"
 # These concern the session or the stream, not the request, which is sent again.
 _ENDS_STREAM = frozenset({"SESSION_EXPIRED", "SESSION_MOVED", "WRITE_OUT_OF_ORDER"})
 _IS_TRIED_AGAIN = frozenset({"OVERLOADED", "NO_LEADER", "OUTCOME_UNKNOWN"})
@@ -63,6 +69,8 @@ class Session:
         self._credential: common_pb2.SessionCredential | None = None
         self._cluster: str = former._cluster if former else ""
         self.lease = Lease(settings.timeout)
+        self._successor: Stream | None = None  # The connection to which the session moves after a GOAWAY.
+        self._goaway_pause = 0.0
         self._root = settings.root
         self.window = Window(settings.root)
         self.watches = watches
@@ -77,7 +85,7 @@ class Session:
         self._tokens: Tokens | None = Tokens(settings.token, self._wake.set) if settings.token else None
         if self._tokens and former and former._tokens:
             self._tokens.continue_from(former._tokens)
-        self._refusal: errors.GroveError | None = None  # Why the client closes a session that it has never used.
+        self._refusal: errors.GroveError | None = None  # Why the client itself ends the session.
         self.opened: asyncio.Future[None] = asyncio.get_running_loop().create_future()
         self.task = asyncio.create_task(self._run(), name="grove-session")
 
@@ -112,20 +120,21 @@ class Session:
             self.lease.changed.clear()
             await self.lease.changed.wait()
 
-    async def close(self, limit: float) -> None:
-        """Answer what was sent, close the session, and end the task whatever happens."""
+    def begin_closing(self) -> None:
+        """Answer what was sent, and close the session. One that is not open yet is opened only for waiting calls."""
         if self._closing_since is None:
             self._closing_since = self._members.failures
             self._wake.set()
-        if not self._credential:
+        if not self._credential and not self.window.has_calls:
             self.task.cancel()
-        try:
-            await asyncio.wait({self.task}, timeout=limit)
-        finally:
-            self.task.cancel()
-            await asyncio.wait({self.task})
-            if not self.end:  # The task was cancelled before its start.
-                self._finish(errors.ClosedError("the client is closed", "CLOSED"))
+
+    async def until_closed(self, limit: float) -> None:
+        """Wait for the end after `begin_closing`, and end the task whatever happens."""
+        await asyncio.wait({self.task}, timeout=limit)
+        self.task.cancel()
+        await asyncio.wait({self.task})
+        if not self.end:  # The task was cancelled before its start.
+            self._finish(errors.ClosedError("the client is closed", "CLOSED"))
 
     async def _run(self) -> None:
         end: errors.GroveError = errors.ClosedError("the client is closed", "CLOSED")
@@ -139,20 +148,26 @@ class Session:
                 renewal = asyncio.create_task(self._tokens.renew(), name="grove-tokens")
             while not self._gives_up_closing():
                 try:
-                    await self._serve(self._dial(self._members.current))
-                    is_left_open = False
-                    return
+                    if await self._serve(self._successor or self._dial(self._members.current)):
+                        is_left_open = False
+                        return
+                    self.window.broken(is_break=False)
+                    continue
                 except errors.GroveError as problem:
                     self.problem = problem
                 _LOG.info("event=stream_ended reason=%r", str(self.problem))
+                self._report_suspension()
                 if self._refusal or self._is_final(self.problem):
                     end, is_left_open = self.problem, False
                     return
                 if self.problem.reason == "OVERLOADED":
                     self.window.overloaded()
-                self.window.broken()
-                asked = int(self.problem.metadata.get("retry_after_ms", "0")) / 1000
-                await asyncio.sleep(max(self._members.failed(self.lease.timeout, self.lease.remaining()), asked))
+                if (culprit := self.window.broken(self.problem._is_break)) and await self._give_up(culprit):
+                    is_left_open = False
+                    return
+                asked = re.fullmatch("[0-9]{1,9}", self.problem.metadata.get("retry_after_ms", ""))
+                delay = self._members.failed(self.lease.timeout, self.lease.remaining(), self.window.fruitless)
+                await asyncio.sleep(max(delay, int(asked[0]) / 1000 if asked else 0))
         except errors.GroveError as problem:  # There is no first token.
             end = problem
         except Exception as defect:
@@ -161,10 +176,31 @@ class Session:
         finally:
             if is_left_open and self._credential:
                 _LOG.warning("event=session_left_to_expire session=%d reason=%r", self.id, str(self.problem))
+            if self._successor:
+                self._successor.close()
             self._finish(self._refusal or end)
             if renewal:
                 renewal.cancel()
                 await asyncio.wait({renewal})
+
+    def _report_suspension(self) -> None:
+        if self.opened.done() and self._closing_since is None:
+            self._changed()
+
+    async def _give_up(self, culprit: Pending) -> bool:
+        """Fail a request that breaks every stream. A write ends the session, since no later write can pass it."""
+        text = f"the request ({culprit.size} bytes) broke {self.window.fruitless} connections in a row; {_PROXY_LIMIT}"
+        _LOG.warning("event=request_given_up session=%d reason=%r", self.id, text)
+        if not culprit.is_write:
+            culprit.fail(errors.TooLargeError(text, "TOO_LARGE"))
+            return False
+        self._refusal = errors.SessionExpiredError(text, "SESSION_EXPIRED")
+        self.lease.ended()
+        request = session_pb2.CloseSessionRequest(session=self._credential)
+        token = self._tokens.newest if self._tokens else ""
+        with contextlib.suppress(errors.GroveError, TimeoutError):  # Then the session expires.
+            await self._dial(self._members.current).unary("CloseSession", request, self.lease.timeout / 3, token)
+        return True
 
     async def _fetch_token(self, tokens: Tokens) -> None:
         """Only the first session fails with the source of the token; a later one has the token of its predecessor."""
@@ -186,8 +222,8 @@ class Session:
         self._tls_failures = self._tls_failures + 1 if problem.reason == "TLS_FAILED" else 0
         if self._credential:
             return problem.reason in _DENIES_SESSION
-        is_misconfigured = self._is_first and self._tls_failures >= self._members.round_length
-        return is_misconfigured or problem.reason in ("BAD_ARGUMENTS", "AUTH_FAILED")
+        is_misconfigured = self._tls_failures >= self._members.round_length or problem.reason == "BAD_ARGUMENTS"
+        return (self._is_first and is_misconfigured) or problem.reason == "AUTH_FAILED"
 
     def _finish(self, end: errors.GroveError) -> None:
         if end.reason == "WRONG_SECRET":
@@ -202,30 +238,50 @@ class Session:
             self.opened.exception()  # Nothing to report when `open` no longer waits.
         self._changed()
 
-    async def _serve(self, stream: Stream) -> None:
-        """Open a stream and use it. Returns when the session is closed; raises when the stream ends."""
+    async def _serve(self, stream: Stream) -> bool:
+        """Open a stream and use it. Returns True when the session is closed, and False to move; raises otherwise."""
+        self._successor = None
         tasks: list[asyncio.Task[None]] = []
         try:
             heartbeats, is_confirming = await self._attach(stream)
+            stream.call.on_bytes = heartbeats.heard
             tasks = [
                 asyncio.create_task(self._read(stream, heartbeats, is_confirming), name="grove-reader"),
                 asyncio.create_task(self._write(stream, heartbeats), name="grove-writer"),
                 asyncio.create_task(heartbeats.until_silent(), name="grove-silence"),
+                asyncio.create_task(self._connect_successor(stream), name="grove-handover"),
             ]
-            reader, _, silence = tasks
-            await asyncio.wait({reader, silence}, return_when=asyncio.FIRST_COMPLETED)
-            if not reader.done():
-                raise stream.failure("is not responding")
-            reader.result()
+            reader, _, silence, handover = tasks
+            await asyncio.wait({reader, silence, handover}, return_when=asyncio.FIRST_COMPLETED)
+            if self._closing_since is not None:  # Close may have been sent, and only this stream can answer it.
+                await asyncio.wait({reader, silence}, return_when=asyncio.FIRST_COMPLETED)
+            if not reader.done() and silence.done():
+                raise errors._break(f"member {stream.member} is not responding")
+            (reader if reader.done() else handover).result()
+            return reader.done()
         finally:
-            was_connected, self.is_connected = self.is_connected, False
+            self.is_connected = False
             self.turns.broken()
             stream.close()
             for task in tasks:
                 task.cancel()
-            if was_connected and self._closing_since is None:
-                self._changed()
             await asyncio.gather(*tasks, return_exceptions=True)
+
+    async def _connect_successor(self, old: Stream) -> None:
+        """After a GOAWAY, the old stream stays in use until this returns. Moves get rarer if each meets another one."""
+        began = time.monotonic()
+        await old.call.goaway.wait()
+        pause = self._goaway_pause if time.monotonic() - began < _GOAWAY_SOON else 0
+        self._goaway_pause = min(_GOAWAY_PAUSE_MAX, 2 * pause or _GOAWAY_SOON / 2)
+        while True:
+            await asyncio.sleep(pause)
+            with contextlib.suppress(errors.GroveError, TimeoutError), contextlib.ExitStack() as unused:
+                stream = unused.enter_context(contextlib.closing(self._dial(self._members.current)))
+                async with timeout(self.lease.timeout / 3):
+                    await stream.call.connect()
+                self._successor, _ = stream, unused.pop_all()
+                return
+            pause = self._members.failed(self.lease.timeout, lease=0)
 
     async def _attach(self, stream: Stream) -> tuple[Heartbeats, bool]:
         """Open or attach the session. The flag says whether the member lets a leader confirm heartbeats."""
@@ -240,8 +296,8 @@ class Session:
             if problem.reason in _DENIES_SESSION and not self._members.believes_denial(self.lease.remaining() > 0):
                 raise stream.failure("does not know the session, and may belong to another ensemble") from None
             raise
-        if (self._credential or not self._is_first) and opened.header.cluster != self._cluster:
-            raise stream.failure(f"belongs to the ensemble {opened.header.cluster}, not to {self._cluster}")
+        if self._members.is_learned and self._is_other_history(opened.header):
+            raise stream.failure(f"belongs to another ensemble ({opened.header.cluster}), not to {self._cluster}")
         self._opened(opened)
         self.lease.confirmed(sent)
         self._follow_zone(stream, opened.zone_advice)
@@ -253,8 +309,12 @@ class Session:
         interval, limit = self.lease.timeout / 3, _seconds(opened.confirmation_limit)
         return Heartbeats(sent, interval, limit or interval), limit > 0
 
+    def _is_other_history(self, header: common_pb2.ResponseHeader) -> bool:
+        """Whether the ensemble has another name or is behind the client. Only a configured address may lead there."""
+        return self._cluster not in ("", header.cluster) or (not self._credential and header.zxid < self.last_zxid)
+
     def _opened(self, answer: session_pb2.Opened) -> None:
-        if not self._credential and answer.header.zxid < self.last_zxid:
+        if self._is_other_history(answer.header):
             self.last_zxid = answer.header.zxid
             self.watches.begin_again(self.last_zxid)
         self._credential = self._credential or answer.session
@@ -278,7 +338,7 @@ class Session:
         """The stream has proven the client's identity, and takes requests."""
         if self.is_connected or self._refusal:
             return
-        self.window.add_first(self.watches.carry_over())
+        self.window.attached(self.watches.carry_over())
         self.is_connected = True
         if not self.opened.done():
             self.opened.set_result(None)
@@ -291,6 +351,7 @@ class Session:
             self._ready()
             return
         self.problem = errors.of_answer(response.error)
+        self._report_suspension()
         _LOG.warning("event=token_refused reason=%r", str(self.problem))
         if self.problem.reason == "TOKEN_EXPIRED" and self._is_first and not self.opened.done():
             self._refusal, self._closing_since = self.problem, 0
@@ -304,7 +365,6 @@ class Session:
             async with timeout(None) as without_contact:
                 while True:
                     frame = await stream.read()
-                    heartbeats.heard()
                     kind = frame.WhichOneof("frame")
                     if kind == "items":
                         for item in frame.items.items:
@@ -372,10 +432,10 @@ class Session:
             while True:
                 self._wake.clear()
                 if heartbeats.due_in() <= 0:
-                    heartbeats.sending()
-                    beat = session_pb2.Heartbeat(acknowledged_write_number=self.window.acknowledged)
-                    frame = session_pb2.ConnectRequest(heartbeat=beat)
+                    frame = self._heartbeat(heartbeats)
                 elif requests := self._next_requests():
+                    if self.window.frame_has_large:  # The transfer gets a whole lease.
+                        await stream.write(self._heartbeat(heartbeats))
                     frame = session_pb2.ConnectRequest(requests=requests)
                 elif self._closing_since is not None and self._has_nothing_to_send():
                     self.lease.ended()  # Another client may get a lock before the answer arrives.
@@ -391,6 +451,11 @@ class Session:
                     return
         except Exception:
             _LOG.exception("event=client_defect")  # No heartbeat follows, so the stream is given up as silent.
+
+    def _heartbeat(self, heartbeats: Heartbeats) -> session_pb2.ConnectRequest:
+        heartbeats.sending()
+        beat = session_pb2.Heartbeat(acknowledged_write_number=self.window.acknowledged)
+        return session_pb2.ConnectRequest(heartbeat=beat)
 
     def _next_requests(self) -> session_pb2.Requests | None:
         if self._tokens and (requests := self._tokens.next_frame(self.window)):

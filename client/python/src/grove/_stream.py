@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+import contextlib
 import ssl
 
-from google.protobuf.message import DecodeError
+from google.protobuf.message import DecodeError, Message
 
 from grove import errors
 from grove._grpc import Call
@@ -19,7 +20,7 @@ class Stream:
     def __init__(self, member: str, tls: ssl.SSLContext | None, metadata: tuple[tuple[str, str], ...]) -> None:
         self.member = member
         self._metadata = metadata
-        self._call = Call(member, tls)
+        self.call = Call(member, tls)
 
     async def open(
         self, first: session_pb2.ConnectRequest, connect_limit: float, open_limit: float
@@ -27,9 +28,9 @@ class Stream:
         """Connect, and send the first frame. Returns the answer, and when the frame was sent."""
         try:
             async with timeout(connect_limit):
-                await self._call.connect()
+                await self.call.connect()
             async with timeout(open_limit):
-                self._call.begin("/grove.v1.SessionService/Connect", self._metadata)
+                self.call.begin("/grove.v1.SessionService/Connect", self._metadata)
                 sent = Moment.now()
                 await self.write(first)
                 frame = await self.read()
@@ -41,18 +42,28 @@ class Stream:
 
     async def write(self, frame: session_pb2.ConnectRequest) -> bool:
         """Send a frame. Returns False when the stream has ended; `read` then says why."""
-        return await self._call.write(frame.SerializeToString())
+        return await self.call.write(frame.SerializeToString())
 
     async def read(self) -> session_pb2.ConnectResponse:
         """Return the next frame; raises the reason when the stream has ended."""
         try:
-            return session_pb2.ConnectResponse.FromString(await self._call.read())
+            return session_pb2.ConnectResponse.FromString(await self.call.read())
         except DecodeError:
             raise self.failure("sent an invalid frame") from None
+
+    async def unary(self, method: str, request: Message, limit: float, token: str = "") -> None:
+        """Make one call of the session service instead of opening the stream, and close the connection."""
+        with contextlib.closing(self):
+            async with timeout(limit):
+                await self.call.connect()
+                metadata = (("authorization", f"Bearer {token}"),) if token else self._metadata
+                self.call.begin(f"/grove.v1.SessionService/{method}", metadata)
+                await self.call.write(request.SerializeToString(), is_last=True)
+                await self.call.read()
 
     def failure(self, what: str) -> errors.GroveError:
         """Return the reason to try another member."""
         return errors.RequestTimeoutError(f"member {self.member} {what}", "REQUEST_TIMEOUT")
 
     def close(self) -> None:
-        self._call.close()
+        self.call.close()

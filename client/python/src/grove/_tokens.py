@@ -59,14 +59,14 @@ class Tokens:
         self._calls: list[None] = []
         """One element for each call of the supplier that has not returned."""
         self._refused = asyncio.Event()
-        self._newest = self._sent = self._accepted = ""
+        self.newest = self._sent = self._accepted = ""
         self._is_due = False  # The stream has not sent the newest one since the supplier was last asked.
         self.xid = 0
         """That of the request without an answer, or 0."""
 
     def continue_from(self, former: Tokens) -> None:
         """Take the token of the session before this one."""
-        self._newest, self._calls = former._newest, former._calls
+        self.newest, self._calls = former.newest, former._calls
 
     def restart(self) -> None:
         """A new stream has begun."""
@@ -74,9 +74,9 @@ class Tokens:
 
     def next_frame(self, window: Window) -> session_pb2.Requests | None:
         """Return the request that shows the newest token, if one is due. It passes the requests that wait."""
-        if not self._is_due or self.xid or self._newest == self._accepted:
+        if not self._is_due or self.xid or self.newest == self._accepted:
             return None
-        self._is_due, self.xid, self._sent = False, window.next_xid(), self._newest
+        self._is_due, self.xid, self._sent = False, window.next_xid(), self.newest
         proof = session_pb2.AuthenticateRequest(scheme="jwt", credential=self._sent.encode())
         request = session_pb2.Request(xid=self.xid, authenticate=proof)
         return session_pb2.Requests(requests=[request], acknowledged_write_number=window.acknowledged)
@@ -91,7 +91,7 @@ class Tokens:
 
     async def renew(self) -> None:
         """Ask the supplier well before each token expires, and soon after a failure or a refusal. Never returns."""
-        delay, left = _DELAY_MIN, _seconds_left(self._newest)
+        delay, left = _DELAY_MIN, _seconds_left(self.newest)
         while True:
             if left > 0:
                 with contextlib.suppress(TimeoutError):
@@ -104,7 +104,7 @@ class Tokens:
                 delay = min(_RETRY_MAX, 2 * delay)
             try:
                 await self.fetch()
-                left = _seconds_left(self._newest)
+                left = _seconds_left(self.newest)
             except errors.GroveError as problem:
                 _LOG.warning("event=no_new_token reason=%r", str(problem))
                 left = 0
@@ -113,7 +113,7 @@ class Tokens:
         """Ask the supplier once. After a failure the earlier token still applies."""
         try:
             async with timeout(_SUPPLIER_LIMIT):
-                self._newest = await self._ask()
+                self.newest = await self._ask()
         except TimeoutError:
             text = f"the token source has not answered within {_SUPPLIER_LIMIT} s"
             raise errors.RequestTimeoutError(text, "REQUEST_TIMEOUT") from None

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import enum
 from collections import deque
-from collections.abc import AsyncGenerator, AsyncIterator, Callable, Iterable
+from collections.abc import AsyncGenerator, Callable
 from dataclasses import dataclass
 from types import TracebackType
 
@@ -60,6 +61,7 @@ class Watch:
         self._failure: errors.GroveError | None = None
         self._registered: asyncio.Future[None] | None = None
         self._is_of_session = False  # It ends with the session, also in a lasting client.
+        self._has_room = False  # The current session has registered it.
         self._rereads = False  # Its owner reads the state again in each new session.
         # Where to resume: events up to `_zxid` were received, and `_at_zxid` of them had this very zxid.
         self._is_moving = request.HasField("from_zxid")
@@ -96,17 +98,9 @@ class Watch:
 
     async def __aiter__(self) -> AsyncGenerator[Change, None]:
         """Yield the changes until the client ends, which raises its error."""
-        if self._registered is None:
-            async with self:
-                async for change in self._changes():
-                    yield change
-        else:
-            async for change in self._changes():
-                yield change
-
-    async def _changes(self) -> AsyncIterator[Change]:
-        while True:
-            yield await self.next()
+        async with self if self._registered is None else contextlib.nullcontext():
+            while True:
+                yield await self.next()
 
     async def next(self) -> Change:
         """Wait for the next change of a registered watch."""
@@ -211,7 +205,7 @@ class Watches:
                 self._all.pop(watch._request.watch_id, None)
                 watch._end(errors.of_answer(answer.result().error))
                 return
-            watch._is_moving = False
+            watch._is_moving, watch._has_room = False, True
             if watch._registered and not watch._registered.done():
                 watch._registered.set_result(None)
 
@@ -220,7 +214,7 @@ class Watches:
     def is_excess(self, pending: Pending, refusal: errors.GroveError) -> bool:
         """Whether a member has no room for a new watch. Only that watch fails: each new stream would end alike."""
         watch = self._all.get(pending.request.add_watch.watch_id)
-        is_new = not (watch and watch._registered and watch._registered.done())
+        is_new = not (watch and watch._has_room)
         is_full = refusal.metadata.get("limited_by") in ("watches", "watches_bytes")
         return is_new and (is_full or "tenant" in refusal.metadata)
 
@@ -247,15 +241,12 @@ class Watches:
         has_node = event.HasField("node")
         data = event.node.data if has_node and event.node.HasField("data") else None
         change = Change(kind, event.path, event.zxid, data, Stat.of(event.node.stat) if has_node else None)
-        for watch in self._of(event.watch_ids):
+        for watch in filter(None, map(self._all.get, event.watch_ids)):
             if kind is ChangeType.RESYNC:
                 watch._zxid, watch._at_zxid, watch._to_skip = event.zxid + 1, 0, 0
             elif watch._was_delivered(event.zxid):
                 continue
             watch._put(change)
-
-    def _of(self, ids: Iterable[int]) -> list[Watch]:
-        return [self._all[i] for i in ids if i in self._all]
 
     def carry_over(self) -> list[Pending]:
         """Return the requests that register the watches at a new stream."""
@@ -283,6 +274,7 @@ class Watches:
     def next_session(self) -> None:
         """A new session replaces one that has expired."""
         for watch in self._all.values():
+            watch._has_room = False
             if watch._rereads:
                 watch._put(Change(ChangeType.RESYNC, watch._request.path, self._complete))
 

@@ -12,6 +12,9 @@ from grove.v1 import session_pb2
 _FRAME_BYTES_MAX = 256 << 10
 _READS_IN_FLIGHT_MAX = 1_000
 _WAITING_MAX = 100_000
+_LARGE_BYTES = 64 << 10
+_FRUITLESS_ALONE = 2
+_FRUITLESS_MAX = 5
 _WRITES = frozenset({"create", "delete", "delete_tree", "set", "set_acl", "set_quota", "add", "commit"})
 
 Observer = Callable[[session_pb2.Response | None], None]
@@ -25,7 +28,7 @@ def is_write(request: session_pb2.Request) -> bool:
 class Pending:
     """A request and the future of its answer. The future is cancelled when the caller gives up."""
 
-    __slots__ = ("answer", "is_of_stream", "is_write", "late", "observer", "request", "size")
+    __slots__ = ("answer", "is_of_call", "is_of_stream", "is_write", "late", "observer", "request", "size")
 
     def __init__(
         self,
@@ -38,6 +41,7 @@ class Pending:
         self.answer: asyncio.Future[session_pb2.Response] = asyncio.get_running_loop().create_future()
         self.is_write = is_write(request)
         self.is_of_stream = is_of_stream
+        self.is_of_call = False  # True for the application's calls, and False for the library's background work.
         self.size = request.ByteSize()
         self.late = late
         self.observer = observer
@@ -87,17 +91,23 @@ class Window:
         self._last_write = 0
         self._writes_in_flight = 0
         self._in_flight_max = _WAITING_MAX
+        self._oldest: Pending | None = None  # It has been waiting since the current stream attached.
+        self.fruitless = 0  # How many streams in a row broke while `_oldest` waited.
+        self.frame_has_large = False
         self.writes_max = 1
         self.request_bytes_max = 0
 
     def add(self, pending: Pending) -> None:
-        """Add a request at the end."""
-        if len(self._outgoing) + len(self._in_flight) >= _WAITING_MAX:
+        """Add a request at the end. Recipes bypass the limit, so that load cannot delay the release of a lock."""
+        if pending.is_of_call and len(self._outgoing) + len(self._in_flight) >= _WAITING_MAX:
             raise errors.OverloadedError(f"too many pending requests: {_WAITING_MAX}", "OVERLOADED")
         self._outgoing.append(self._with_root(pending))
 
-    def add_first(self, requests: list[Pending]) -> None:
-        """Add requests before all others, in this order."""
+    def attached(self, requests: list[Pending]) -> None:
+        """A new stream is ready. These requests, which register the watches, go before all others."""
+        oldest = next((pending for pending in self._outgoing if not pending.is_useless), None)
+        if oldest is not self._oldest:
+            self._oldest, self.fruitless = oldest, 0
         self._outgoing.extendleft(map(self._with_root, reversed(requests)))
 
     def _with_root(self, pending: Pending) -> Pending:
@@ -112,6 +122,11 @@ class Window:
         return not self._outgoing
 
     @property
+    def has_calls(self) -> bool:
+        """Whether a caller waits for a request that was not sent yet."""
+        return any(pending.is_of_call and not pending.answer.done() for pending in self._outgoing)
+
+    @property
     def acknowledged(self) -> int:
         """All answers up to this write number have arrived."""
         return self._unanswered[0] - 1 if self._unanswered else self._last_write
@@ -119,11 +134,13 @@ class Window:
     def next_frame(self) -> session_pb2.Requests | None:
         """Take the requests that may be sent now."""
         frame = session_pb2.Requests()
-        size = 0
+        size, self.frame_has_large = 0, False
         while self._outgoing:
             pending = self._outgoing[0]
             if pending.is_useless:
                 self._outgoing.popleft().settle(None)
+                if pending is self._oldest:
+                    self._oldest, self.fruitless = None, 0
                 continue
             if (size and size + pending.size > _FRAME_BYTES_MAX) or not self._has_place(pending):
                 break
@@ -138,13 +155,15 @@ class Window:
             self._writes_in_flight += pending.is_write
             frame.requests.append(pending.request)
             size += pending.size
+            self.frame_has_large |= pending.size > _LARGE_BYTES
         if not size:
             return None
         frame.acknowledged_write_number = self.acknowledged
         return frame
 
     def _has_place(self, pending: Pending) -> bool:
-        if len(self._in_flight) >= self._in_flight_max:
+        is_held_back = self.fruitless >= _FRUITLESS_ALONE and pending is not self._oldest and not pending.is_of_stream
+        if is_held_back or len(self._in_flight) >= self._in_flight_max:
             return False
         if pending.is_write:
             return self._writes_in_flight < self.writes_max
@@ -171,6 +190,8 @@ class Window:
     def answered(self, pending: Pending) -> None:
         """A request in flight was answered."""
         del self._in_flight[pending.request.xid]
+        if pending is self._oldest:
+            self._oldest, self.fruitless = None, 0
         self._in_flight_max = min(_WAITING_MAX, self._in_flight_max + 1)
         if pending.is_write:
             self._writes_in_flight -= 1
@@ -183,12 +204,15 @@ class Window:
         if self._in_flight:
             self._in_flight_max = max(1, min(self._in_flight_max, len(self._in_flight)) // 2)
 
-    def broken(self) -> None:
-        """The stream has ended: what was in flight is sent again, with the same numbers."""
+    def broken(self, is_break: bool) -> Pending | None:
+        """The stream has ended: what was in flight is sent again. Returns a request that broke too many streams."""
+        is_fruitless = is_break and self._oldest is not None and self._oldest.request.xid in self._in_flight
+        self.fruitless += is_fruitless
         again = [p for p in self._in_flight.values() if not p.is_of_stream]
         self._in_flight.clear()
         self._writes_in_flight = 0
         self._outgoing = deque(p for p in (*again, *self._outgoing) if not p.is_of_stream)
+        return self._oldest if is_fruitless and self.fruitless >= _FRUITLESS_MAX else None
 
     def end(self, why: errors.GroveError) -> None:
         """The session has ended: fail all requests."""

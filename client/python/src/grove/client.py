@@ -139,6 +139,7 @@ class Client(Calls):
 
         Without a member it tries to reach one, for at most the session's timeout and `request_timeout`; then it logs a
         warning and leaves the session to expire. No task or connection is left. May be called repeatedly.
+        Cancelling the call does not stop the closing.
         """
         if self._link and self._link.pid == os.getpid():
             limit = self._link.session.lease.timeout

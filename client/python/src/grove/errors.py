@@ -21,6 +21,7 @@ class GroveError(Exception):
     """An operation has failed, for the `reason` that the protocol names; `metadata` has the facts, such as `path`."""
 
     _classes: ClassVar[dict[str, type[GroveError]]] = {}
+    _is_break = False
 
     def __init__(self, message: str, reason: str = "INTERNAL", metadata: Mapping[str, str] | None = None) -> None:
         """Create an error; programs do this in tests only."""
@@ -138,4 +139,11 @@ def _of_status(member: str, code: str, text: str, details: bytes = b"") -> Grove
     reason = "OVERLOADED" if code == "RESOURCE_EXHAUSTED" else "REQUEST_TIMEOUT"
     if any(word in text.lower() for word in ("ssl", "tls", "tsi_", "certificate")):
         reason = "TLS_FAILED"
-    return GroveError.of(reason, f"member {member}: {code}: {text}")
+    return _break(f"member {member}: {code}: {text}", reason)
+
+
+def _break(message: str, reason: str = "REQUEST_TIMEOUT") -> GroveError:
+    """Return the error of a stream that neither the member nor the client ended on purpose."""
+    error = GroveError.of(reason, message)
+    error._is_break = True
+    return error

@@ -6,6 +6,7 @@ import asyncio
 import contextlib
 import functools
 import math
+import time
 from collections.abc import AsyncGenerator
 from types import TracebackType
 from typing import Any
@@ -21,11 +22,14 @@ from grove.model import CreateMode, CreateParents, Naming, Znode, frozen
 
 __all__ = ["Election", "Group", "Held", "Lock"]
 
+_POLL_INTERVAL = 0.25
+
 
 class Lock:
     """A lock that one client holds, granted in the order of the requests: `async with client.lock("/x") as held`.
 
     Not reentrant. Waiting survives reconnects and changes of the leader. What gives up waiting leaves no znode behind.
+    Tasks can share the object: each `async with` is a contender of its own.
     """
 
     _claim = Claim(Role.LOCK)
@@ -50,14 +54,14 @@ class Lock:
         self._waits = timeout is None or timeout > 0
         self._timeout = timeout if self._waits else client._request_timeout
         self._data = self._claim.data(naming) or frozen(data)
-        self._own: tuple[OwnZnode, Loss, asyncio.Task[None]] | None = None
+        self._holders: dict[asyncio.Task[Any] | None, tuple[OwnZnode, Loss, asyncio.Task[None]]] = {}
 
     async def __aenter__(self) -> Held:
         """Wait for the lock; raises `TimeoutError` when it is not free in time.
 
         Raises `BadArgumentsError` when the path is in use as another kind: lock, election or semaphore.
         """
-        if self._own:
+        if asyncio.current_task() in self._holders:
             raise RuntimeError("this lock is not reentrant; create a new one")
         client = self._client._of_session()
         try:
@@ -67,7 +71,7 @@ class Lock:
             await asyncio.sleep(0)  # The deletion of the own znode goes before the caller's next request.
             raise
         loss = Loss(client._opened().lease)
-        self._own = own, loss, client._linked().in_background(own.guard(loss))
+        self._holders[asyncio.current_task()] = own, loss, client._linked().in_background(own.guard(loss))
         return Held(own.path, own.czxid, loss)
 
     async def __aexit__(
@@ -78,10 +82,12 @@ class Lock:
             await asyncio.wait({guard})
 
     def _release(self) -> asyncio.Task[None] | None:
-        """Release the lock if it is held; returns the task that is about to end."""
-        if not self._own:
+        """Release this task's acquisition, or else an ended task's, or the oldest. Returns the guard, which ends."""
+        if not self._holders:
             return None
-        (own, loss, guard), self._own = self._own, None
+        if (owner := asyncio.current_task()) not in self._holders:
+            owner = max(self._holders, key=lambda task: bool(task and task.done()))
+        own, loss, guard = self._holders.pop(owner)
         loss.set()  # A guard that is cancelled before its start does nothing.
         own.abandon()
         guard.cancel()
@@ -117,22 +123,24 @@ class Lock:
         return own.turn.has_come and not own.turn.over.is_set()
 
     async def _read_until_turn(self, client: Calls, own: OwnZnode) -> None:
-        while awaited := await self._awaited(client, own):
+        queue = Queue(client, self._path)
+        while awaited := await self._awaited(queue, own):
             self._refuse_to_wait()
-            if self._claim.permits > 1:  # The end of any other contender can free a permit.
+            if queue.has_unreadable:
+                await asyncio.sleep(_POLL_INTERVAL)
+            elif self._claim.permits > 1:  # The end of any other contender can free a permit.
                 watch = client.watch(self._path or "/", recursive=True, depth=1, types=[ChangeType.DELETED])
                 async with watch:
-                    while await self._awaited(client, own):
+                    while await self._awaited(queue, own) and not queue.has_unreadable:
                         await watch.next()
                         watch._take_all()
-                return
-            path = f"{self._path}/{awaited}"
-            async with client.watch(path, types=[ChangeType.DELETED]) as changes:
-                if (stat := await client.exists(path)) and stat.czxid <= own.czxid:
-                    await changes.next()
+            else:
+                async with client.watch(f"{self._path}/{awaited}", types=[ChangeType.DELETED]) as changes:
+                    if (znode := await queue.read(awaited, optional=True)) and znode.stat.czxid <= own.czxid:
+                        await changes.next()
 
-    async def _awaited(self, client: Calls, own: OwnZnode) -> str | None:
-        awaited = await Queue(client, self._path).awaited(self._claim, own.path.rpartition("/")[2])
+    async def _awaited(self, queue: Queue, own: OwnZnode) -> str | None:
+        awaited = await queue.awaited(self._claim, own.path.rpartition("/")[2])
         if not await own.mzxid():
             raise errors.NoNodeError(f"the znode {own.path} was deleted by another client", "NO_NODE")
         return awaited
@@ -189,16 +197,46 @@ class Group:
     async def join(self, name: str, data: bytes | None = None) -> None:
         """Join until `leave` or the end of the session; a lasting client joins again in each new session.
 
-        Raises `NodeExistsError` when the name is taken.
+        If another session holds the name, as after a restart, it waits for at most twice the session timeout plus 2 s.
+        Raises `NodeExistsError` when the name stays taken, or when `leave` ends the wait.
         """
+        client, link, path = self._client, self._client._linked(), f"{self._path}/{name}"
+        left = link.joins.setdefault(path, asyncio.Event())
+        deadline = time.monotonic() + 2 * link.session.lease.timeout + 2
+        if leaving := link.leaves.get(path):
+            await asyncio.wait({leaving}, timeout=client._request_timeout)
         mode, parents = CreateMode.EPHEMERAL, CreateParents.PERSISTENT
-        keep = self._client._linked().kept is not None
-        await self._client.create(f"{self._path}/{name}", data, mode=mode, parents=parents, keep=keep)
+        while not left.is_set():
+            try:
+                await client.create(path, data, mode=mode, parents=parents, keep=link.kept is not None)
+                return
+            except errors.NodeExistsError:
+                while not left.is_set() and (stat := await client.exists(path)):
+                    if stat.ephemeral_owner in (0, client.session_id) or time.monotonic() > deadline:
+                        raise
+                    await asyncio.sleep(_POLL_INTERVAL)
+        raise errors.NodeExistsError(f"{path} was still taken when this client left", "NODE_EXISTS", {"path": path})
 
     async def leave(self, name: str) -> None:
-        """Leave; harmless when there is no such member."""
-        with contextlib.suppress(errors.NoNodeError):
-            await self._client.delete(f"{self._path}/{name}")
+        """Leave; harmless unless the client's current session holds the name. Cancelling the call does not stop it."""
+        link, path = self._client._linked(), f"{self._path}/{name}"
+        if left := link.joins.pop(path, None):
+            left.set()
+        if link.kept:
+            link.kept.forget(path)
+        leaving = link.leaves[path] = asyncio.create_task(repeated(lambda: self._delete_own(path)), name="grove-leave")
+        leaving.add_done_callback(lambda _: leaving.cancelled() or leaving.exception())  # The caller may be gone.
+        if not (await asyncio.wait({leaving}, timeout=self._client._request_timeout))[0]:
+            raise errors.OutcomeUnknownError(f"no answer within {self._client._request_timeout} s", "OUTCOME_UNKNOWN")
+        leaving.result()
+
+    async def _delete_own(self, path: str) -> None:
+        """After an expiry the read is repeated in the new session, or it raises the client's error."""
+        client = self._client._patient()
+        while (stat := await client.exists(path)) and stat.ephemeral_owner == client.session_id != 0:
+            with contextlib.suppress(errors.BadVersionError, errors.NoNodeError, errors.SessionExpiredError):
+                return await client.delete(path, mzxid=stat.mzxid)
+        return None
 
     async def members(self) -> list[str]:
         """Return the names of the members, sorted."""

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import functools
 from collections.abc import AsyncGenerator, Awaitable, Callable, Coroutine, Generator, Iterable, Sequence
-from contextlib import AbstractContextManager, contextmanager
+from contextlib import AbstractContextManager
 from pathlib import Path
 from types import TracebackType
 from typing import TYPE_CHECKING, Any, Concatenate, ParamSpec, TypedDict, TypeVar
 
 import grove
 from grove._blocking import Engines
-from grove._blocking_recipes import Attempt, Cache, Counter, Election, Group, Held, Lost, Watch
+from grove._blocking_recipes import Cache, Counter, Election, Group, Held, Lock, Lost, Watch
 from grove.model import frozen
 
 if TYPE_CHECKING:
@@ -69,16 +69,9 @@ def _iterating(
 def _holding(
     method: Callable[Concatenate[Any, P], grove.Lock],
 ) -> Callable[Concatenate[Client, P], AbstractContextManager[Held]]:
-    """An exception of a signal handler, such as Ctrl-C, leaves no znode behind."""
-
-    @contextmanager
     @functools.wraps(method)
-    def call(self: Client, /, *args: P.args, **kwargs: P.kwargs) -> Generator[Held]:
-        attempt = Attempt(self._engines.get(), lambda client: method(client, *args, **kwargs))
-        try:
-            yield attempt.acquire()
-        finally:
-            attempt.release()
+    def call(self: Client, /, *args: P.args, **kwargs: P.kwargs) -> Lock:
+        return Lock(self._engines, lambda client: method(client, *args, **kwargs))
 
     return call
 

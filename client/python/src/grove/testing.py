@@ -14,14 +14,16 @@ from types import TracebackType
 from typing import Any, TypeVar
 
 from grove import _threads, errors
-from grove._grpc import Call
 from grove._loop import Loop
+from grove._stream import Stream
 from grove._timeout import timeout
 from grove.v1 import session_pb2
 
 T = TypeVar("T")
 _START_LIMIT = 120.0
 _CALL_LIMIT = 30.0
+# Runs the member until a line or the end of the input arrives, as when the test process dies, then deletes its files.
+_SUPERVISOR = """"$@" </dev/null & trap '' HUP INT TERM; exec >&-; read -r _; kill $!; wait $!; rm -rf -- "$0" """
 
 
 class Member:
@@ -48,10 +50,9 @@ class Member:
             folder = Path(resources.enter_context(tempfile.TemporaryDirectory(prefix="grove-")))
             command = [self._launcher, "up", "--members=1", "--base-port=0", "--json", f"--data={folder / 'data'}"]
             log = resources.enter_context((folder / "log").open("wb"))
-            process = resources.enter_context(
-                subprocess.Popen([*command, *self._options], stdout=subprocess.PIPE, stderr=log)
-            )
-            resources.callback(process.terminate)
+            command = ["/bin/sh", "-c", _SUPERVISOR, str(folder), *command, *self._options]
+            process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log)
+            resources.callback(process.communicate, b"\n")  # A forked child may keep the pipe open.
             if not (line := _run(_first_line(process))):
                 raise RuntimeError(f"the member has not started: {(folder / 'log').read_text(errors='replace')}")
             self.servers = json.loads(line)["servers"]
@@ -96,9 +97,5 @@ async def _first_line(process: subprocess.Popen[bytes]) -> bytes:
 
 
 async def _expire(member: str, session_id: int) -> None:
-    with contextlib.closing(Call(member, None)) as call:
-        async with timeout(_CALL_LIMIT):
-            await call.connect()
-            call.begin("/grove.v1.SessionService/KillSession")
-            await call.write(session_pb2.KillSessionRequest(session_id=session_id).SerializeToString(), is_last=True)
-            await call.read()
+    request = session_pb2.KillSessionRequest(session_id=session_id)
+    await Stream(member, None, ()).unary("KillSession", request, _CALL_LIMIT)
