@@ -32,6 +32,7 @@ final class LastingWatch implements AutoCloseable {
             Reason.NO_LEADER,
             Reason.TOKEN_EXPIRED,
             Reason.TOKEN_UNAVAILABLE,
+            Reason.TLS_FAILED,
             Reason.ISSUER_UNAVAILABLE,
             Reason.STALE_READ_REFUSED,
             Reason.REQUEST_TIMEOUT,
