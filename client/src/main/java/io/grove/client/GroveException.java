@@ -40,16 +40,15 @@ public final class GroveException extends RuntimeException {
         /** An earlier operation of the same commit failed, so this one was not tried. */
         RUNTIME_INCONSISTENCY,
         /**
-         * The session has ended: the ensemble reported it, or the client could not reach the ensemble for 4/3 of the
-         * timeout and must assume it. A write that was sent may or may not have been applied; the ephemerals are
-         * deleted, or soon will be.
+         * The session has ended: the ensemble reported it, or a write broke five connections in a row. A write that was
+         * sent may or may not have been applied; the ephemerals are deleted, or soon will be.
          */
         SESSION_EXPIRED,
         /** Another connection has attached to the session. The client handles this itself. */
         SESSION_MOVED,
         /** The secret is not the session's. */
         WRONG_SECRET,
-        /** A request, its data or a commit exceeds the limit that is given in the metadata. */
+        /** A request, its data or a commit exceeds the limit in the metadata, or a read broke five connections. */
         TOO_LARGE,
         /**
          * A limit of the client ({@link ClientLimits}) or of the member is reached. Wait for answers, then try again.

@@ -66,7 +66,7 @@ public final class Connections {
 
     private static GroveClient client(
             ClientConfig config, Channels channels, ThreadLoop loop, BiFunction<Loop, Dialer, Dialer> way) {
-        GrpcDialer dialer = new GrpcDialer(loop, channels.servedBy(loop::open));
+        GrpcDialer dialer = new GrpcDialer(loop, channels);
         ClientRuntime runtime = environment(loop, way.apply(loop, dialer));
         StreamClient client = new StreamClient(config, runtime);
         if (config.learnMembers()) {

@@ -4,8 +4,7 @@ import io.grove.api.v1.KeepAliveRequest;
 import io.grove.api.v1.KeepAliveResponse;
 import io.grove.api.v1.SessionCredential;
 import io.grove.api.v1.SessionServiceGrpc;
-import io.grpc.ConnectivityState;
-import io.grpc.ManagedChannel;
+import io.grpc.Channel;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -20,38 +19,10 @@ import java.util.function.Consumer;
 final class ContactProbe {
     private static final long LIMIT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    private final ManagedChannel channel;
-    private volatile boolean isLost;
+    private ContactProbe() {}
 
-    /** For a connection that carries one stream. */
-    ContactProbe(ManagedChannel channel) {
-        this.channel = channel;
-        watch();
-    }
-
-    /**
-     * After the connection was open, any other state means that it broke, or that the member wants this client to
-     * leave.
-     */
-    private void watch() {
-        ConnectivityState state = channel.getState(false);
-        channel.notifyWhenStateChanged(
-                state, state == ConnectivityState.READY ? () -> isLost = true : this::watchAgain);
-    }
-
-    private void watchAgain() {
-        if (!channel.isShutdown()) {
-            watch();
-        }
-    }
-
-    /** Whether the connection was open and no longer is. */
-    boolean isLost() {
-        return isLost;
-    }
-
-    /** Asks as {@code Dialer.MemberStream.ask} describes; the answer arrives on the executor. */
-    void ask(SessionCredential session, Executor executor, Consumer<Optional<Boolean>> answered) {
+    /** Asks as {@code Dialer.MemberStream.ask} describes; the answer arrives on the loop. */
+    static void ask(Channel channel, SessionCredential session, Executor loop, Consumer<Optional<Boolean>> answered) {
         StreamObserver<KeepAliveResponse> outcome =
                 UnaryCall.observer(kept -> answered.accept(Optional.of(true)), end -> {
                     switch (end.error().reason()) {
@@ -59,8 +30,7 @@ final class ContactProbe {
                         default -> answered.accept(Optional.of(false));
                     }
                 });
-        StreamObserver<KeepAliveRequest> call = UnaryCall.stub(
-                        SessionServiceGrpc.newStub(channel), executor, LIMIT_NANOS)
+        StreamObserver<KeepAliveRequest> call = UnaryCall.stub(SessionServiceGrpc.newStub(channel), loop, LIMIT_NANOS)
                 .keepAlive(outcome);
         call.onNext(KeepAliveRequest.newBuilder().setSession(session).build());
         call.onCompleted();

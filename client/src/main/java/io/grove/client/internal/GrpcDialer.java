@@ -7,9 +7,10 @@ import io.grove.api.v1.SessionServiceGrpc;
 import io.grove.client.MemberAddress;
 import io.grove.client.internal.transport.Channels;
 import io.grove.client.internal.transport.Dialer;
-import io.grove.client.internal.transport.Loop;
 import io.grove.client.internal.transport.SharedThreads;
 import io.grove.client.internal.transport.StreamEnd;
+import io.grove.client.internal.transport.ThreadLoop;
+import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
@@ -19,17 +20,17 @@ import org.jspecify.annotations.Nullable;
 
 /** Streams over gRPC, each with its own connection, which ends with the stream. */
 final class GrpcDialer implements Dialer {
-    private final Loop loop;
+    private final ThreadLoop loop;
     private final Channels channels;
 
-    GrpcDialer(Loop loop, Channels channels) {
+    GrpcDialer(ThreadLoop loop, Channels channels) {
         this.loop = loop;
         this.channels = channels;
     }
 
     @Override
     public MemberStream dial(MemberAddress member, Listener listener, int frames) {
-        ManagedChannel channel = channels.forStreamTo(member);
+        ManagedChannel channel = channels.forStreamTo(member, loop, listener::bytesArrived);
         GrpcStream stream = new GrpcStream(channel, listener, frames);
         // The loop is the executor, so that arriving messages need no further change of thread.
         var unused = SessionServiceGrpc.newStub(channel).withExecutor(loop).connect(stream);
@@ -45,7 +46,6 @@ final class GrpcDialer implements Dialer {
         private final ManagedChannel channel;
         private final Listener listener;
         private final int frames;
-        private final ContactProbe probe;
         private @Nullable ClientCallStreamObserver<ConnectRequest> call;
         private SessionCredential session = SessionCredential.getDefaultInstance();
         private boolean isOpened;
@@ -55,7 +55,6 @@ final class GrpcDialer implements Dialer {
             this.channel = channel;
             this.listener = listener;
             this.frames = frames;
-            this.probe = new ContactProbe(channel);
         }
 
         @Override
@@ -88,14 +87,9 @@ final class GrpcDialer implements Dialer {
         }
 
         @Override
-        public boolean isLost() {
-            return probe.isLost();
-        }
-
-        @Override
         public void ask(Consumer<Optional<Boolean>> answered) {
             if (!ended) {
-                probe.ask(session, loop, answered);
+                ContactProbe.ask(channel, session, loop, answered);
             }
         }
 
@@ -110,8 +104,9 @@ final class GrpcDialer implements Dialer {
 
         @Override
         public void onNext(ConnectResponse frame) {
-            if (!isOpened && session.getSecret().isEmpty()) {
-                session = frame.getOpened().getSession();
+            if (!isOpened) {
+                session = session.getSecret().isEmpty() ? frame.getOpened().getSession() : session;
+                channel.notifyWhenStateChanged(ConnectivityState.READY, listener::connectionEnding);
             }
             isOpened = true;
             listener.frame(frame);
@@ -122,7 +117,7 @@ final class GrpcDialer implements Dialer {
             StreamEnd end = StreamEnd.of(failure);
             if (!isOpened && end.deniesSession()) {
                 ended = true;
-                ClusterName.ask(channel, loop, name -> end(new StreamEnd(end.error(), name)));
+                ClusterName.ask(channel, loop, name -> end(new StreamEnd(end.error(), name, false)));
             } else {
                 end(end);
             }

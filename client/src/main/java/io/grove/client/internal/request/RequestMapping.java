@@ -12,6 +12,7 @@ import io.grove.api.v1.CheckNotExistsRequest;
 import io.grove.api.v1.CheckRequest;
 import io.grove.api.v1.CommitOperation;
 import io.grove.api.v1.CommitRequest;
+import io.grove.api.v1.CreateMode;
 import io.grove.api.v1.CreateRequest;
 import io.grove.api.v1.DeleteRequest;
 import io.grove.api.v1.DeleteTreeRequest;
@@ -51,6 +52,18 @@ public final class RequestMapping {
             case CREATE, DELETE, DELETE_TREE, SET, ADD, SET_ACL, SET_QUOTA, COMMIT -> true;
             default -> false;
         };
+    }
+
+    /** Whether a request creates an ephemeral znode. */
+    public static boolean createsEphemeral(Request request) {
+        return request.hasCommit()
+                ? request.getCommit().getOperationsList().stream().anyMatch(o -> isEphemeral(o.getCreate()))
+                : isEphemeral(request.getCreate());
+    }
+
+    private static boolean isEphemeral(CreateRequest create) {
+        CreateMode mode = create.getMode();
+        return mode == CreateMode.CREATE_MODE_EPHEMERAL || mode == CreateMode.CREATE_MODE_EPHEMERAL_SEQUENTIAL;
     }
 
     /** Size of the largest data of a znode in a request. */

@@ -6,7 +6,8 @@ import io.grove.client.GroveException.Reason;
 /**
  * How a client ends after the program has closed it. Earlier requests are still completed and the session is closed,
  * even if there is no connection at the moment, as long as a member can be reached: until a time limit, or until every
- * address has failed. Used on the loop.
+ * address has failed. A session with ephemerals or waiting requests also keeps trying while its lease lasts, so that a
+ * proxy's restart does not strand its locks. Used on the loop.
  */
 final class Closing {
     private boolean isAsked;

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 final class Heartbeats {
     private static final long CONTACT_GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /** A read of this size holds no more than HTTP/2 control frames, also with TLS. */
+    private static final int CONTROL_BYTES_MAX = 128;
+
     private final Lease lease;
     private final long limitNanos;
     private final Deque<Moment> unanswered = new ArrayDeque<>();
@@ -40,14 +43,14 @@ final class Heartbeats {
         this.listeningSinceNanos = nowNanos;
     }
 
-    /** Whether to send a heartbeat now; if so, it counts as sent. Other frames do not replace it. */
-    boolean takeDue(Moment now) {
-        boolean isDue = now.nanosSince(lastSent) >= periodNanos();
-        if (isDue) {
-            lastSent = now;
-            unanswered.add(now);
-        }
-        return isDue;
+    /** Whether this fraction of the time between two heartbeats has passed. Other frames do not replace them. */
+    boolean isDue(Moment now, int divisor) {
+        return now.nanosSince(lastSent) >= periodNanos() / divisor;
+    }
+
+    void sent(Moment now) {
+        lastSent = now;
+        unanswered.add(now);
     }
 
     /** The member has answered the oldest heartbeat. */
@@ -61,6 +64,17 @@ final class Heartbeats {
     /** Something has arrived from the member. */
     void received(long nowNanos) {
         receivedNanos = nowNanos;
+    }
+
+    /**
+     * Bytes have arrived, which is progress but does not extend the lease. A proxy may answer each heartbeat with
+     * WINDOW_UPDATE although its member is dead, so control frames count only until a heartbeat has waited a timeout.
+     */
+    void bytesArrived(int count, long nowNanos) {
+        Moment oldest = unanswered.peek();
+        if (count > CONTROL_BYTES_MAX || oldest == null || nowNanos - oldest.nanos() < lease.timeoutNanos()) {
+            received(nowNanos);
+        }
     }
 
     /** The stream says that the member has lost or regained contact, which applies to the answers that follow. */
@@ -104,10 +118,12 @@ final class Heartbeats {
     /**
      * Whether the member counts as dead. To be called at each tick: it takes two ticks in a row, because after a short
      * pause of this process the first may come before the member's frames are read.
+     *
+     * @param periodsMin how many heartbeat periods must pass without progress, because heartbeats wait behind an upload
      */
-    boolean checkSilence(long nowNanos) {
+    boolean checkSilence(long nowNanos, int periodsMin) {
         boolean wasBefore = wasSilent;
-        wasSilent = nanosToSilence(nowNanos) <= 0;
+        wasSilent = nanosToSilence(nowNanos) <= 0 && nowNanos - receivedNanos >= periodsMin * periodNanos();
         return wasBefore && wasSilent;
     }
 

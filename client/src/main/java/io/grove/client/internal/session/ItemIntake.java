@@ -114,8 +114,7 @@ final class ItemIntake {
             case SESSION_EXPIRED -> !request.template().hasListEphemerals(); // The request may name another one.
             case SESSION_MOVED, WRITE_OUT_OF_ORDER -> true;
             case OVERLOADED, NO_LEADER, OUTCOME_UNKNOWN -> isRepeated || request.isOfStream();
-            case NO_AUTH -> request.isOfStream() && request.watch() == null; // A watch that has lost its grant ends.
-            default -> request.isOfStream();
+            default -> request.isOfStream() && request.watch() == null; // The next stream would reject the watch, too.
         };
     }
 }

@@ -24,6 +24,11 @@ import org.jspecify.annotations.Nullable;
  * such an answer counts only when nothing contradicts it, see {@link #isSessionGone}.
  */
 final class MemberSearch {
+    /** Nothing can expire before the session is open, so a short session timeout does not shorten the limits then. */
+    private static final long OPENING_TIMEOUT_MIN_MS = 6_000;
+
+    private static final long FRUITLESS_DELAY_MS = 50;
+
     private final MemberRotation rotation;
     private final Lease lease;
     private final boolean isLearning;
@@ -78,6 +83,7 @@ final class MemberSearch {
                     Math.max(timeoutMs / 12, Math.min(timeoutMs / 6, leaseMs / 3)),
                     Math.max(timeoutMs / 6, Math.min(timeoutMs / 3, leaseMs / 2)));
         }
+        timeoutMs = hasSession ? timeoutMs : Math.max(timeoutMs, OPENING_TIMEOUT_MIN_MS);
         long mostMs = timeoutMs / 3 * 2;
         return hasSession
                 ? new StreamAttempt.Limits(
@@ -134,8 +140,9 @@ final class MemberSearch {
     }
 
     /** Moves to the next address; returns the delay before the attempt, which is short while the lease lasts. */
-    long next(Moment now) {
-        long delayMs = rotation.failed();
+    long next(Moment now, int fruitlessStreams) {
+        // Each attach resets the rotation's backoff, but an attach without an answer is no progress.
+        long delayMs = Math.max(rotation.failed(), FRUITLESS_DELAY_MS * ((1L << fruitlessStreams) - 1));
         if (lease.remainingNanos(now) > 0) {
             delayMs = Math.min(delayMs, TimeUnit.NANOSECONDS.toMillis(lease.timeoutNanos()) / 24);
         }

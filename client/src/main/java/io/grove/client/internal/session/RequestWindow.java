@@ -5,6 +5,7 @@ import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
 import io.grove.client.internal.request.ErrorMapping;
 import io.grove.client.internal.request.PendingRequest;
+import io.grove.client.internal.request.RequestMapping;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -21,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * The requests that wait to be sent and those that wait for their answer, in the order of the calls (SESSION_FIFO). A
  * write gets its number when it is first sent. When a stream breaks, the requests in flight return to the front, with
  * their numbers, so that the next stream sends the same writes in the same order (APPLIED_ONCE). Used on the loop.
+ *
+ * <p>A stream is <em>fruitless</em> if it breaks without answering the oldest request, which waited for it from the
+ * start. The request may be the cause, for example by exceeding a proxy's size limit, so it is not resent forever.
  */
 final class RequestWindow {
     /** Small enough for any member's limit on frames, large enough to spread its cost over many requests. */
@@ -29,6 +33,12 @@ final class RequestWindow {
     /** A member queues as many reads as writes, so its limit may be lower. */
     private static final int READS_IN_FLIGHT_MAX = 1_000;
 
+    /** After this many fruitless streams the oldest request is sent alone: several may exceed a limit only together. */
+    private static final int FRUITLESS_BEFORE_ALONE = 2;
+
+    /** After this many fruitless streams the oldest request fails. */
+    static final int FRUITLESS_MAX = 5;
+
     private final ArrayDeque<PendingRequest<?>> outgoing = new ArrayDeque<>();
     private final Map<Long, PendingRequest<?>> inFlight = new LinkedHashMap<>();
     private final Deque<PendingRequest<?>> unansweredWrites = new ArrayDeque<>();
@@ -36,6 +46,11 @@ final class RequestWindow {
     private long lastWriteNumber;
     private int writesInFlight;
     private int writesInFlightMax = 1;
+    private boolean mayOwnEphemerals;
+    private int fruitlessStreams;
+
+    /** The oldest request when the last stream opened, until it is answered. */
+    private @Nullable PendingRequest<?> oldest;
 
     /** For reads and writes alike. Decreases when a member reports an overload, and grows again with each answer. */
     private int inFlightMax = Integer.MAX_VALUE;
@@ -43,8 +58,10 @@ final class RequestWindow {
     private int dataBytesMax = Integer.MAX_VALUE;
     private int requestBytesMax = Integer.MAX_VALUE;
 
-    /** Sets the limits that a member has reported. */
+    /** A stream has opened, with the limits that its member has reported. */
     void allow(int writesMax, int dataMax, int requestMax) {
+        fruitlessStreams = outgoing.peek() == oldest ? fruitlessStreams : 0;
+        oldest = outgoing.peek();
         writesInFlightMax = Math.max(1, writesMax);
         dataBytesMax = dataMax > 0 ? dataMax : Integer.MAX_VALUE;
         requestBytesMax = requestMax > 0 ? requestMax : Integer.MAX_VALUE;
@@ -107,12 +124,26 @@ final class RequestWindow {
     }
 
     private boolean hasPlaceFor(PendingRequest<?> next) {
-        if (inFlight.size() >= inFlightMax) {
+        if (inFlight.size() >= inFlightMax || (fruitlessStreams >= FRUITLESS_BEFORE_ALONE && isOldestInFlight())) {
             return false;
         }
         return next.isWrite()
                 ? writesInFlight < writesInFlightMax
                 : inFlight.size() - writesInFlight < Math.min(READS_IN_FLIGHT_MAX, writesInFlightMax);
+    }
+
+    private boolean isOldestInFlight() {
+        return oldest != null && inFlight.containsKey(oldest.xid);
+    }
+
+    /** Counts a stream that has broken, before {@link #broken}. Returns the request that has to fail, if any. */
+    @Nullable PendingRequest<?> countBreak() {
+        return isOldestInFlight() && ++fruitlessStreams >= FRUITLESS_MAX ? oldest : null;
+    }
+
+    /** The number of fruitless streams for the oldest request. */
+    int fruitlessStreams() {
+        return fruitlessStreams;
     }
 
     private void number(PendingRequest<?> request) {
@@ -123,6 +154,7 @@ final class RequestWindow {
         if (request.isWrite()) {
             request.writeNumber = ++lastWriteNumber;
             unansweredWrites.add(request);
+            mayOwnEphemerals = mayOwnEphemerals || RequestMapping.createsEphemeral(request.template());
         }
     }
 
@@ -134,6 +166,7 @@ final class RequestWindow {
     /** The session belonged to another client, whose last write had this number. */
     void continueAfter(long writeNumber) {
         lastWriteNumber = writeNumber;
+        mayOwnEphemerals = true;
     }
 
     /** Number of the last write that was sent. */
@@ -167,6 +200,10 @@ final class RequestWindow {
     void answered(PendingRequest<?> request) {
         inFlight.remove(request.xid);
         request.answered = true;
+        if (request == oldest) {
+            oldest = null;
+            fruitlessStreams = 0;
+        }
         inFlightMax += inFlightMax < Integer.MAX_VALUE ? 1 : 0;
         writesInFlight -= request.isWrite() ? 1 : 0;
         for (PendingRequest<?> w = unansweredWrites.peek(); w != null && w.answered; w = unansweredWrites.peek()) {
@@ -277,6 +314,15 @@ final class RequestWindow {
     boolean isWaitedFor() {
         return Stream.concat(inFlight.values().stream(), outgoing.stream())
                 .anyMatch(request -> request.isOfProgram() && !request.abandoned);
+    }
+
+    /** Whether an unclosed session could leave locks or requests behind. */
+    boolean isWorthClosing() {
+        return mayOwnEphemerals || isWaitedFor();
+    }
+
+    boolean hasRequestsInFlight() {
+        return !inFlight.isEmpty();
     }
 
     /** Whether no request waits to be sent. */

@@ -61,6 +61,9 @@ final class SessionConnection implements StreamAttempt.Owner {
     private GroveException lastProblem = new GroveException(Reason.REQUEST_TIMEOUT, "no member has answered yet");
     private GroveException end = lastProblem;
 
+    /** Whether a member has confirmed the close, or has reported that the session does not exist. */
+    private boolean isGone;
+
     SessionConnection(ClientConfig config, ClientRuntime runtime, WatchRegistry watches, SessionStatus status) {
         this.config = config;
         this.runtime = runtime;
@@ -146,9 +149,9 @@ final class SessionConnection implements StreamAttempt.Owner {
             return;
         }
         boolean isWaitedFor = handshake.hasSession() || traffic.window().isWaitedFor();
-        if (life.state() == State.CONNECTED
-                || !isWaitedFor
-                || !closing.isWorthTrying(streams.search().round())) {
+        boolean isWorthTrying = closing.isWorthTrying(streams.search().round())
+                || (leaseRemainingNanos() > 0 && traffic.window().isWorthClosing());
+        if (life.state() == State.CONNECTED || !isWaitedFor || !isWorthTrying) {
             step(Event.CLOSE_ASKED);
         }
     }
@@ -176,7 +179,7 @@ final class SessionConnection implements StreamAttempt.Owner {
     }
 
     private void backOff() {
-        streams.backOff(() -> step(Event.DIAL_DUE));
+        streams.backOff(traffic.window().fruitlessStreams(), () -> step(Event.DIAL_DUE));
     }
 
     private void begin() {
@@ -196,7 +199,7 @@ final class SessionConnection implements StreamAttempt.Owner {
         backOff();
     }
 
-    /** A move to the client's zone is reported only if it takes long, because programs give up work at a suspension. */
+    /** A move on purpose is reported only if it takes long, because programs give up work at a suspension. */
     private void suspendUnlessServed() {
         if (!isServed() || !traffic.isAdmitted()) {
             callbackQueue.post(status.suspend());
@@ -220,8 +223,8 @@ final class SessionConnection implements StreamAttempt.Owner {
     }
 
     private void finish() {
-        if (handshake.hasSession() && !closing.wasSent()) {
-            LOG.info("event=session_left_to_expire client={} tried=\"{}\"", config.clientName(), streams.search());
+        if (handshake.hasSession() && !isGone) {
+            LOG.warn("event=session_left_to_expire client={} tried=\"{}\"", config.clientName(), streams.search());
         }
         status.become(SessionState.CLOSED);
         lease.ended();
@@ -308,7 +311,7 @@ final class SessionConnection implements StreamAttempt.Owner {
         if (ticks.takeProgress(now)) {
             traffic.reportProgress();
         }
-        streams.tick(wasPaused);
+        streams.tick(wasPaused, traffic.uploadPeriods());
         ticks.next(calmNanos());
     }
 
@@ -343,7 +346,7 @@ final class SessionConnection implements StreamAttempt.Owner {
                 handshake.opened(answer), timeout, streams.search().current()));
         step(Event.OPENED);
         continueClosing();
-        streams.leaveIfDue();
+        streams.leaveIfDue(traffic.window());
     }
 
     @Override
@@ -356,6 +359,7 @@ final class SessionConnection implements StreamAttempt.Owner {
         }
         if (problem == null) {
             pump();
+            streams.leaveIfDue(traffic.window());
         } else {
             ended(new StreamEnd(problem));
         }
@@ -367,11 +371,17 @@ final class SessionConnection implements StreamAttempt.Owner {
         traffic.completeUpTo(answer.getZxid());
         streams.learned(answer.getMembersList(), answer.getZoneAdvice());
         ticks.restLonger(calmNanos());
-        streams.leaveIfDue();
+        streams.leaveIfDue(traffic.window());
+    }
+
+    @Override
+    public void connectionEnding() {
+        streams.connectionEnding();
     }
 
     @Override
     public void closed() {
+        isGone = true;
         handshake.closed(status.lastZxidSeen(), traffic.window().lastWriteNumber());
         step(life.state() == State.CLOSING ? Event.CLOSE_DONE : Event.GONE);
     }
@@ -380,6 +390,14 @@ final class SessionConnection implements StreamAttempt.Owner {
     public void ended(StreamEnd streamEnd) {
         lastProblem = streamEnd.error();
         streams.search().failed(streamEnd);
+        // While the client reads nothing, the answer may have arrived unseen.
+        GroveException cause = streamEnd.isBreak() && !streams.delivery().isFull() ? traffic.countBreak() : null;
+        if (cause != null) {
+            lastProblem = cause;
+            end = cause;
+            step(Event.GONE);
+            return;
+        }
         if (streamEnd.error().reason() == Reason.OVERLOADED) {
             traffic.window().overloaded();
         }
@@ -389,6 +407,7 @@ final class SessionConnection implements StreamAttempt.Owner {
         boolean isFatal = lastProblem.reason() == Reason.AUTH_FAILED
                 && traffic.isFatal(lastProblem, life.state() == State.CONNECTED, isServed());
         Event event = isFatal ? Event.REFUSED : streams.meaning(streamEnd, isServed());
+        isGone = event == Event.GONE || event == Event.CLOSE_ASKED;
         if (event == Event.REFUSED) {
             refuse(lastProblem);
         } else {

@@ -30,7 +30,7 @@ public final class SessionLife {
         CLOSING,
         /** Final: closed, or refused from the start. */
         CLOSED,
-        /** Final: a member with a leader has reported that the session expired. */
+        /** Final: a member with a leader has reported that the session expired, or the client gave up a write. */
         EXPIRED
     }
 
@@ -44,7 +44,7 @@ public final class SessionLife {
         OPENED,
         /** The stream has ended, or the member is silent, or has had no contact with the ensemble for long. */
         BROKEN,
-        /** The ensemble reports that the session does not exist. */
+        /** The ensemble reports that the session does not exist, or the client gives up a write. */
         GONE,
         /** The member permanently refuses the parameters of the session, or a credential that the client needs. */
         REFUSED,

@@ -9,10 +9,15 @@ import io.grove.client.internal.session.SessionLife.Event;
 import io.grove.client.internal.transport.Loop;
 import io.grove.client.internal.transport.StreamEnd;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The streams of one session, one at a time, and the search for a member that serves it. Used on the loop. */
 final class SessionStreams {
+    private static final long MOVE_PAUSE_MIN_MS = 50;
+    private static final long MOVE_PAUSE_MAX_MS = 30_000;
+
     private final ClientRuntime runtime;
     private final Loop loop;
     private final Lease lease;
@@ -23,9 +28,12 @@ final class SessionStreams {
     private final Closing closing;
 
     private @Nullable StreamAttempt attempt;
-    private Loop.Timer dialTimer = () -> {};
+    private Loop.Timer timer = () -> {};
     private @Nullable MemberListRefresher refresher;
     private boolean isLeaving;
+    private boolean isGoingAway;
+    private long movedNanos;
+    private long movePauseMs;
 
     SessionStreams(
             ClientConfig config,
@@ -36,6 +44,7 @@ final class SessionStreams {
             Closing closing) {
         this.runtime = runtime;
         this.loop = runtime.loop();
+        this.movedNanos = loop.nowNanos();
         this.lease = lease;
         this.handshake = handshake;
         this.closing = closing;
@@ -67,14 +76,37 @@ final class SessionStreams {
     }
 
     /** Drops the stream, and runs a task when the next one is due. */
-    void backOff(Runnable due) {
+    void backOff(int fruitlessStreams, Runnable due) {
+        // After GOAWAY the same address has a successor, such as a proxy's new worker.
+        boolean isMove = isGoingAway && isLeaving;
+        if (isMove) {
+            boolean isSoon = msSinceMove() < movePauseMs + 1_000;
+            movePauseMs = isSoon ? Math.min(2 * movePauseMs + MOVE_PAUSE_MIN_MS, MOVE_PAUSE_MAX_MS) : 0;
+            movedNanos = loop.nowNanos();
+        }
         drop();
-        dialTimer = loop.after(search.next(loop.now()), due);
+        timer = loop.after(isMove ? 0 : search.next(loop.now(), fruitlessStreams), due);
+    }
+
+    /**
+     * Prepares a move to a new connection. Only the answer to a heartbeat starts the move, because that answer tells
+     * GOAWAY from a break. Moves that follow each other quickly wait ever longer: every connection may get GOAWAY.
+     */
+    void connectionEnding() {
+        timer = loop.after(Math.max(0, movePauseMs - msSinceMove()), () -> {
+            isGoingAway = true;
+            Objects.requireNonNull(attempt, "dropping it cancels the timer").heartbeat();
+        });
+    }
+
+    private long msSinceMove() {
+        return TimeUnit.NANOSECONDS.toMillis(loop.nowNanos() - movedNanos);
     }
 
     void drop() {
-        dialTimer.cancel();
+        timer.cancel();
         isLeaving = false;
+        isGoingAway = false;
         if (attempt != null) {
             attempt.drop();
             attempt = null;
@@ -92,17 +124,18 @@ final class SessionStreams {
     /** The member has named the members, and those of the client's zone; {@link #leaveIfDue} follows. */
     void learned(List<String> members, ZoneAdvice advice) {
         search.learned(ResponseMapping.addresses(members));
-        isLeaving = search.advised(advice, loop.now()) && !closing.isAsked();
+        isLeaving = (search.advised(advice, loop.now()) || isGoingAway) && !closing.isAsked();
     }
 
-    /** Whether the stream is about to be left for the client's zone, and so takes no requests. */
+    /** Whether the stream is about to be left for the client's zone or after GOAWAY, and so takes no requests. */
     boolean isLeaving() {
         return isLeaving;
     }
 
-    void leaveIfDue() {
-        if (isLeaving && attempt != null) {
-            attempt.end("is outside of the client's zone");
+    /** After GOAWAY, requests in flight are answered first: a slow transfer would otherwise start over. */
+    void leaveIfDue(RequestWindow window) {
+        if (isLeaving && attempt != null && !(isGoingAway && window.hasRequestsInFlight())) {
+            attempt.leave(isGoingAway ? "has sent GOAWAY" : "is outside of the client's zone");
         }
     }
 
@@ -111,9 +144,9 @@ final class SessionStreams {
         return endPolicy.meaning(end, wasServed, loop.now());
     }
 
-    void tick(boolean wasPaused) {
+    void tick(boolean wasPaused, int uploadPeriods) {
         if (attempt != null) {
-            attempt.tick(wasPaused);
+            attempt.tick(wasPaused, uploadPeriods);
         }
     }
 

@@ -20,6 +20,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The requests and watches of one session, across its streams. Used on the loop, except for {@link #submit}.
@@ -31,6 +33,11 @@ import org.jspecify.annotations.Nullable;
  * ({@link WatchRegistry}), the requests that were in flight with their old numbers, and the rest.
  */
 final class SessionTraffic {
+    private static final Logger LOG = LoggerFactory.getLogger(SessionTraffic.class);
+
+    /** A larger frame is an upload: on a slow link it can delay the heartbeats behind it. */
+    private static final int UPLOAD_BYTES = 64 << 10;
+
     private final WatchRegistry watches;
     private final SessionStatus status;
     private final CallbackQueue callbackQueue;
@@ -41,6 +48,7 @@ final class SessionTraffic {
     private final @Nullable StreamTokens tokens;
     private final ItemIntake intake;
     private final Root root;
+    private long uploadXid;
 
     /** With the task that runs on the loop when there is something to send, and calls {@link #takeSubmissions}. */
     SessionTraffic(
@@ -96,8 +104,41 @@ final class SessionTraffic {
             if (frame == null) {
                 break;
             }
+            if (frame.getSerializedSize() > UPLOAD_BYTES) {
+                uploadXid = frame.getRequests(frame.getRequestsCount() - 1).getXid();
+                present.beforeUpload();
+            }
             present.send(ConnectRequest.newBuilder().setRequests(frame).build());
         }
+    }
+
+    /**
+     * How many heartbeat periods the member may be silent during an upload, which it acknowledges only every 512 KiB.
+     * Two leave time to move within the lease if the member is dead. A retry gets the whole session timeout.
+     */
+    int uploadPeriods() {
+        return window.find(uploadXid) == null ? 0 : window.fruitlessStreams() == 0 ? 2 : 3;
+    }
+
+    /**
+     * Counts a stream that has broken, and gives up a request after too many fruitless streams. A read fails here. For
+     * a write this returns why the session has to end: later writes cannot skip its number.
+     */
+    @Nullable GroveException countBreak() {
+        PendingRequest<?> request = window.countBreak();
+        if (request == null) {
+            return null;
+        }
+        String cause = "the request (" + request.bytes() + " bytes) broke " + RequestWindow.FRUITLESS_MAX
+                + " connections in a row; a proxy probably limits the size of requests or responses"
+                + " (in nginx: client_max_body_size)";
+        LOG.warn("event=request_given_up reason=\"{}\"", cause);
+        if (request.isWrite()) {
+            return new GroveException(Reason.SESSION_EXPIRED, cause);
+        }
+        request.abandoned = true;
+        giveUp(request, new GroveException(Reason.TOO_LARGE, cause));
+        return null;
     }
 
     private @Nullable Requests nextFrame() {

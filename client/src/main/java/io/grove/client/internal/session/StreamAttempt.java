@@ -38,6 +38,7 @@ final class StreamAttempt implements Dialer.Listener {
     private Moment asked = new Moment(0, 0);
     private boolean connected;
     private boolean isAsked;
+    private boolean isConnectionEnding;
 
     /** Null until the member has opened or attached the session. */
     private @Nullable Heartbeats heartbeats;
@@ -66,6 +67,9 @@ final class StreamAttempt implements Dialer.Listener {
 
         /** The member has answered a heartbeat. */
         void acknowledged(HeartbeatAck answer);
+
+        /** See {@link Dialer.Listener#connectionEnding}. */
+        void connectionEnding();
 
         /** The member has closed the session. */
         void closed();
@@ -153,6 +157,22 @@ final class StreamAttempt implements Dialer.Listener {
     }
 
     @Override
+    public void bytesArrived(int count) {
+        // Bytes that the client does not read must not put off the probe, which extends the lease meanwhile.
+        if (heartbeats != null && !callbackQueue.isFull()) {
+            heartbeats.bytesArrived(count, runtime.loop().nowNanos());
+        }
+    }
+
+    @Override
+    public void connectionEnding() {
+        if (stream != null && !isConnectionEnding) {
+            isConnectionEnding = true;
+            owner.connectionEnding();
+        }
+    }
+
+    @Override
     public void frame(ConnectResponse frame) {
         Dialer.MemberStream present = stream;
         if (present == null) {
@@ -214,8 +234,9 @@ final class StreamAttempt implements Dialer.Listener {
      * Checks the timers of an open session: sends a heartbeat, or ends the stream.
      *
      * @param wasPaused whether this process has not run for a while
+     * @param uploadPeriods see {@link Heartbeats#checkSilence}
      */
-    void tick(boolean wasPaused) {
+    void tick(boolean wasPaused, int uploadPeriods) {
         Dialer.MemberStream present = stream;
         Heartbeats beats = heartbeats;
         if (present == null || beats == null) {
@@ -226,18 +247,32 @@ final class StreamAttempt implements Dialer.Listener {
             beats.paused(now.nanos());
         }
         if (callbackQueue.isFull()) {
-            if (present.isLost()) {
+            if (isConnectionEnding) {
                 end("dropped the connection");
                 return;
             }
             beats.notListening(now.nanos());
             askPast(present, beats, now.nanos());
         }
-        if (beats.checkSilence(now.nanos())) {
+        if (beats.checkSilence(now.nanos(), uploadPeriods)) {
             end("is not responding");
         } else if (beats.isMemberUseless(now.nanos())) {
-            end("has lost contact with the ensemble");
-        } else if (beats.takeDue(now)) {
+            leave("has lost contact with the ensemble");
+        } else if (beats.isDue(now, 1)) {
+            heartbeat();
+        }
+    }
+
+    /** Gives an upload nearly a whole session timeout, without a heartbeat for every frame on a fast link. */
+    void beforeUpload() {
+        if (heartbeats != null && heartbeats.isDue(runtime.loop().now(), 32)) {
+            heartbeat();
+        }
+    }
+
+    void heartbeat() {
+        if (heartbeats != null) {
+            heartbeats.sent(runtime.loop().now());
             send(ConnectRequest.newBuilder()
                     .setHeartbeat(Heartbeat.newBuilder().setAcknowledgedWriteNumber(owner.acknowledgedWriteNumber()))
                     .build());
@@ -268,8 +303,13 @@ final class StreamAttempt implements Dialer.Listener {
         });
     }
 
-    /** Ends the stream, because of what the member is or does. */
-    void end(String what) {
+    /** Ends the stream as broken, because of what the member is or does. */
+    private void end(String what) {
         ended(StreamEnd.ofNetwork(what));
+    }
+
+    /** Ends the stream on purpose. */
+    void leave(String why) {
+        ended(new StreamEnd(StreamEnd.ofNetwork(why).error()));
     }
 }

@@ -26,6 +26,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import javax.net.ServerSocketFactory;
 import javax.net.ssl.SSLException;
@@ -81,12 +82,12 @@ public final class Channels {
 
     /** A connection, which opens when it is first used. */
     public ManagedChannel to(MemberAddress member) {
-        return open(MemberTarget.connectionTo(member, addresses));
+        return threads.apply(configured(member));
     }
 
-    /** The same for the stream of a session, which the client itself opens again. gRPC would prepare for that, too. */
-    public ManagedChannel forStreamTo(MemberAddress member) {
-        return open(MemberTarget.connectionTo(member, addresses).disableRetry());
+    /** A connection for a session's stream, without gRPC's retries. See {@link ThreadLoop#open}. */
+    public ManagedChannel forStreamTo(MemberAddress member, ThreadLoop loop, IntConsumer bytesArrived) {
+        return loop.open(configured(member).disableRetry(), bytesArrived);
     }
 
     /** Connects a socket without gRPC; blocks. Returns the socket itself, or the TLS socket on top of it. */
@@ -111,13 +112,14 @@ public final class Channels {
         return ((JdkSslContext) Objects.requireNonNull(present())).context().getServerSocketFactory();
     }
 
-    private ManagedChannel open(NettyChannelBuilder builder) {
+    private NettyChannelBuilder configured(MemberAddress member) {
+        NettyChannelBuilder builder = MemberTarget.connectionTo(member, addresses);
         builder.maxInboundMessageSize(FRAME_BYTES_MAX).flowControlWindow(WINDOW_BYTES);
         // For each connection gRPC would search all jars for OpenCensus.
         InternalNettyChannelBuilder.setStatsEnabled(builder, false);
         InternalNettyChannelBuilder.setTracingEnabled(builder, false);
         SslContext secured = present();
-        return threads.apply(secured == null ? builder.usePlaintext() : builder.sslContext(secured));
+        return secured == null ? builder.usePlaintext() : builder.sslContext(secured);
     }
 
     /**

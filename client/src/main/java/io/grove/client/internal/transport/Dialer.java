@@ -44,12 +44,6 @@ public interface Dialer {
         void takeMore();
 
         /**
-         * Whether the connection is lost. The listener learns of the end only after all earlier frames, and so not
-         * while no frame may arrive.
-         */
-        boolean isLost();
-
-        /**
          * Asks the member whether it can keep the session alive, ahead of all frames that may not arrive yet. There may
          * be no answer, and an empty one means only that the member is running.
          */
@@ -66,6 +60,15 @@ public interface Dialer {
 
         /** A frame has arrived. */
         void frame(ConnectResponse frame);
+
+        /** The connection has read this many bytes, which may be part of a frame or belong to HTTP/2 itself. */
+        default void bytesArrived(int count) {}
+
+        /**
+         * The connection has received GOAWAY, or has broken; gRPC does not say which. After a break, {@link #ended}
+         * follows only once all earlier frames have been read.
+         */
+        default void connectionEnding() {}
 
         /** The stream has ended; this is the last call. */
         void ended(StreamEnd end);

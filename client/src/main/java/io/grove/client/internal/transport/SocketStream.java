@@ -105,6 +105,7 @@ public final class SocketStream implements Dialer.MemberStream {
             boolean isEndOrAck = (in.readByte() & 1) != 0;
             in.skipNBytes(Integer.BYTES);
             byte[] payload = in.readNBytes(lengthAndType >>> 8);
+            loop.execute(() -> listener.bytesArrived(payload.length));
             int type = lengthAndType & 0xff;
             if (type == DATA) {
                 received = deliver(received.concat(ByteString.copyFrom(payload)));
@@ -169,11 +170,6 @@ public final class SocketStream implements Dialer.MemberStream {
 
     @Override
     public void takeMore() {}
-
-    @Override
-    public boolean isLost() {
-        return false;
-    }
 
     @Override
     public void ask(Consumer<Optional<Boolean>> answered) {}

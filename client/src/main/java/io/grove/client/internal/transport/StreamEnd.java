@@ -18,12 +18,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param error the reason and its facts
  * @param cluster the name of the ensemble that {@linkplain #deniesSession denies the session}; empty if not known
+ * @param isBreak whether the stream broke, rather than being ended with a Grove error or left on purpose
  */
-public record StreamEnd(GroveException error, String cluster) {
+public record StreamEnd(GroveException error, String cluster, boolean isBreak) {
     private static final String DOMAIN = "grove";
 
     public StreamEnd(GroveException error) {
-        this(error, "");
+        this(error, "", false);
     }
 
     /** The address leads to the ensemble with this name, which is not the client's. */
@@ -33,12 +34,12 @@ public record StreamEnd(GroveException error, String cluster) {
 
     /** A normal end, or one that the network or gRPC caused. */
     public static StreamEnd ofNetwork(String message) {
-        return new StreamEnd(new GroveException(Reason.REQUEST_TIMEOUT, message));
+        return new StreamEnd(new GroveException(Reason.REQUEST_TIMEOUT, message), "", true);
     }
 
     /** The same for a client with this root. */
     public StreamEnd relativeTo(Root root) {
-        return new StreamEnd(RootMapping.relative(root, error), cluster);
+        return new StreamEnd(RootMapping.relative(root, error), cluster, isBreak);
     }
 
     /** Converts a failed gRPC call. */
@@ -75,7 +76,7 @@ public record StreamEnd(GroveException error, String cluster) {
         String message = status.getCode()
                 + (description == null ? "" : ": " + description)
                 + (cause == null || cause.getMessage() == null ? "" : " (" + cause.getMessage() + ")");
-        return new StreamEnd(new GroveException(reason, message));
+        return new StreamEnd(new GroveException(reason, message), "", true);
     }
 
     private static @Nullable ErrorInfo errorInfo(Any any) {
@@ -90,10 +91,9 @@ public record StreamEnd(GroveException error, String cluster) {
     public StreamEnd at(MemberAddress member) {
         // The client words its own failures as predicates, and members send sentences.
         boolean isPredicate = error.reason() == Reason.REQUEST_TIMEOUT || error.reason() == Reason.TLS_FAILED;
-        return new StreamEnd(new GroveException(
-                error.reason(),
-                "member " + member + (isPredicate ? " " : ": ") + error.getMessage(),
-                GroveException.Facts.of(error.metadata())));
+        String message = "member " + member + (isPredicate ? " " : ": ") + error.getMessage();
+        GroveException named = new GroveException(error.reason(), message, GroveException.Facts.of(error.metadata()));
+        return new StreamEnd(named, "", isBreak);
     }
 
     /** Whether the member says that the session, with the client's secret, does not exist. */

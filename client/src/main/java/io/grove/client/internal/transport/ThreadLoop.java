@@ -3,9 +3,7 @@ package io.grove.client.internal.transport;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.EventLoop;
-import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
-import io.grpc.netty.shaded.io.netty.channel.epoll.EpollSocketChannel;
-import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
@@ -14,6 +12,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,22 +29,29 @@ public final class ThreadLoop implements Loop {
     private final AtomicBoolean isStopped = new AtomicBoolean();
     private final Set<ManagedChannel> channels = ConcurrentHashMap.newKeySet();
     private volatile Consumer<Throwable> defects = defect -> {};
+    private volatile @Nullable EventLoop network;
 
     public ThreadLoop() {
         this(SharedThreads.OF_PROCESS.takeLoop());
     }
 
-    /** On this thread, which ends with the loop. If it is not one of Netty, gRPC's threads serve the connections. */
+    /** On this thread, which ends with the loop. If it is not a Netty thread, a shared one serves the connections. */
     public ThreadLoop(ScheduledExecutorService thread) {
         this.thread = thread;
+        this.network = thread instanceof EventLoop shared ? shared : null;
     }
 
-    /** A connection that uses this thread, and ends with the loop at the latest. */
+    /** A connection that ends with the loop at the latest. */
     public ManagedChannel open(NettyChannelBuilder builder) {
-        if (thread instanceof EventLoop shared) {
-            builder.eventLoopGroup(shared)
-                    .channelType(Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class);
-        }
+        return open(builder, count -> {});
+    }
+
+    /** The same, with a listener that runs on the loop and receives the size of each read from the socket. */
+    ManagedChannel open(NettyChannelBuilder builder, IntConsumer bytesArrived) {
+        EventLoop events = Objects.requireNonNullElseGet(network, SharedThreads.OF_PROCESS::takeLoop);
+        network = events;
+        IntConsumer onLoop = events == thread ? bytesArrived : count -> execute(() -> bytesArrived.accept(count));
+        builder.eventLoopGroup(events).channelFactory(() -> ReadObserver.socket(onLoop));
         ManagedChannel channel = builder.executor(this).build();
         channels.removeIf(ManagedChannel::isTerminated);
         channels.add(channel);
@@ -105,9 +112,12 @@ public final class ThreadLoop implements Loop {
         channels.removeIf(channel -> channel.shutdownNow().isTerminated());
         if (!channels.isEmpty()) {
             Future<?> unused = thread.schedule(this::leaveAfterChannels, CHECK_MS, TimeUnit.MILLISECONDS);
-        } else if (thread instanceof EventLoop) {
+            return;
+        }
+        if (network != null) {
             SharedThreads.OF_PROCESS.leaveLoop();
-        } else {
+        }
+        if (network != thread) {
             thread.shutdownNow();
         }
     }

@@ -63,6 +63,12 @@ final class FakeDialer implements Dialer {
     /** How a dial ends instead of beginning a stream; used up one by one. */
     final List<StreamEnd> refusals = new ArrayList<>();
 
+    /** A stream breaks once it has carried more bytes in one direction, as behind a proxy with a size limit. */
+    int bytesMax = Integer.MAX_VALUE;
+
+    /** Whether every connection gets GOAWAY as soon as its session is open. */
+    boolean isGoingAway;
+
     /** How likely a frame is lost. */
     double loss;
 
@@ -87,7 +93,7 @@ final class FakeDialer implements Dialer {
             loop.after(1, () -> stream.end(StreamEnd.ofNetwork("refuses connections")));
         } else if (foreign.containsKey(member)) {
             GroveException unknown = new GroveException(GroveException.Reason.SESSION_EXPIRED, "knows no such session");
-            loop.after(1, () -> stream.end(new StreamEnd(unknown, foreign.get(member))));
+            loop.after(1, () -> stream.end(new StreamEnd(unknown, foreign.get(member), false)));
         } else if (!refusals.isEmpty()) {
             StreamEnd end = refusals.remove(0);
             loop.after(1, () -> stream.end(end));
@@ -117,6 +123,8 @@ final class FakeDialer implements Dialer {
         private final FakeStream stream;
         private final List<ConnectResponse> held = new ArrayList<>();
         private boolean ended;
+        private long bytesSent;
+        private long bytesReceived;
 
         /** Why the connection is gone, while the client does not see it because it has not read the frames before. */
         private StreamEnd unheard;
@@ -140,6 +148,17 @@ final class FakeDialer implements Dialer {
             end(StreamEnd.ofNetwork("has broken the connection"));
         }
 
+        void goAway() {
+            listener.connectionEnding();
+        }
+
+        /** Delivers bytes that complete no frame. */
+        void trickle(int count) {
+            if (!ended) {
+                listener.bytesArrived(count);
+            }
+        }
+
         /** Sends a frame that the ensemble would not. */
         void inject(ConnectResponse frame) {
             loop.after(1, () -> arrive(frame));
@@ -149,6 +168,7 @@ final class FakeDialer implements Dialer {
             stream.cut();
             if (!held.isEmpty()) {
                 unheard = end;
+                listener.connectionEnding();
             } else if (!ended) {
                 ended = true;
                 listener.ended(end);
@@ -162,7 +182,8 @@ final class FakeDialer implements Dialer {
 
         @Override
         public void send(ConnectRequest frame) {
-            boolean lost = random.nextDouble() < loss;
+            bytesSent += frame.getSerializedSize();
+            boolean lost = random.nextDouble() < loss || bytesSent > bytesMax;
             loop.after(1 + latency(), () -> {
                 if (ended || down.contains(member) || silent.contains(member)) {
                     return;
@@ -195,11 +216,6 @@ final class FakeDialer implements Dialer {
         }
 
         @Override
-        public boolean isLost() {
-            return unheard != null;
-        }
-
-        @Override
         public void ask(Consumer<Optional<Boolean>> answered) {
             if (!mute.contains(member) && !silent.contains(member)) {
                 loop.after(2, () -> answered.accept(Optional.of(!outOfContact.contains(member))));
@@ -215,7 +231,8 @@ final class FakeDialer implements Dialer {
         @Override
         public void frame(ConnectResponse plain) {
             ConnectResponse frame = described(plain);
-            boolean lost = random.nextDouble() < loss;
+            bytesReceived += frame.getSerializedSize();
+            boolean lost = random.nextDouble() < loss || bytesReceived > bytesMax;
             boolean twice = random.nextDouble() < duplication
                     && frame.getItems().getItemsCount() == 1
                     && frame.getItems().getItems(0).hasResponse();
@@ -260,6 +277,9 @@ final class FakeDialer implements Dialer {
             }
             allowed--;
             listener.frame(frame);
+            if (isGoingAway && frame.hasOpened()) {
+                goAway();
+            }
         }
 
         @Override

@@ -432,9 +432,7 @@ class SessionLifeTest {
         assertThat(test.ensemble.sessionIds()).isEmpty();
     }
 
-    /**
-     * As soon as all members in a row have failed. The error says of each write whether it may have been applied.
-     */
+    /** The client gives up after its lease. The error says of each write whether it may have been applied. */
     @Test
     void whatCanNotBeDoneBeforeTheEndSaysWhetherItMayHaveBeen() {
         TestClient test = new TestClient(1);
@@ -448,7 +446,7 @@ class SessionLifeTest {
         test.dialer.last().cut();
 
         var closed = test.client.closeAsync();
-        test.loop.advance(TestClient.TIMEOUT_MS / 3);
+        test.loop.advance(TestClient.TIMEOUT_MS);
 
         assertThat(closed).isDone();
         assertThat(outcome(test, sent)).isEqualTo("CLOSED, may be applied: true");

@@ -133,11 +133,6 @@ final class SimStream implements Dialer.MemberStream {
     }
 
     @Override
-    public boolean isLost() {
-        return false; // Both sides learn of the end in their own time, whatever waits.
-    }
-
-    @Override
     public void ask(Consumer<Optional<Boolean>> answered) {
         atMember(() -> atClient(() -> answered.accept(Optional.empty())));
     }
