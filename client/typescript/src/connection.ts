@@ -332,7 +332,7 @@ export class Connection {
     this.#wasServed = true;
     const limitMs = millisecondsOf(answer.confirmationLimit);
     this.knowsAllContenders = limitMs > 0;
-    this.#heartbeats = new Heartbeats(stream, session.lease, asked, limitMs, () => session.window.acknowledged);
+    this.#heartbeats = new Heartbeats(stream, session.lease, asked, limitMs, session.window);
     this.#followZone(answer.zoneAdvice);
     void this.#moveAtGoaway(stream);
     if (this.#tokens) {

@@ -45,7 +45,7 @@ async function putBack(session: Calls, path: string): Promise<void> {
   let isTaken = false;
   while (!session.ended.aborted && kept.creationOf(path)) {
     try {
-      if (isTaken && !(await awaitDeletion(session, path, (owner) => owner !== session.sessionId))) {
+      if (isTaken && !(await awaitFree(session, path, (owner) => owner !== session.sessionId))) {
         return;
       }
       const creation = kept.creationOf(path);
@@ -71,16 +71,13 @@ async function putBack(session: Calls, path: string): Promise<void> {
   }
 }
 
-/** Waits until the path is free. Returns false as soon as `isAwaited` rejects the owner of its znode. @internal */
-export async function awaitDeletion(
-  client: Calls,
-  path: string,
-  isAwaited: (owner: bigint) => boolean,
-  signal?: AbortSignal,
-): Promise<boolean> {
+type Owners = (sessionId: bigint) => boolean;
+
+/** Waits until the path is free. Returns false as soon as its znode has none of the given owners. @internal */
+export async function awaitFree(client: Calls, path: string, owners: Owners, signal?: AbortSignal): Promise<boolean> {
   await using deletions = client.watch(path, { types: ["deleted"], signal });
   for (let stat = await client.exists(path, { signal }); stat; stat = await client.exists(path, { signal })) {
-    if (!isAwaited(stat.ephemeralOwner)) {
+    if (!owners(stat.ephemeralOwner)) {
       return false;
     }
     await deletions.next();

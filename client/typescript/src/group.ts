@@ -1,5 +1,5 @@
 import type { Calls } from "./calls.js";
-import { awaitDeletion, keep } from "./ephemerals.js";
+import { awaitFree, keep } from "./ephemerals.js";
 import { BadVersionError, NoAuthError, NodeExistsError, unlessFailed, unlessMissing } from "./errors.js";
 import { follow } from "./follow.js";
 import { bytes, parentOf, type CallOptions, type Data } from "./model.js";
@@ -35,7 +35,7 @@ export class Group {
     client.channel.kept.joins.add(onLeave);
     try {
       while (!(await unlessFailed(NodeExistsError, keep(client, path, copy, { signal }), signal))) {
-        const isFree = await awaitDeletion(client.patient(), path, isOfOther, wait.signal).catch((failure: unknown) => {
+        const isFree = await awaitFree(client.patient(), path, isOfOther, wait.signal).catch((failure: unknown) => {
           throw failure instanceof NoAuthError ? taken : failure;
         });
         wait.signal.throwIfAborted();

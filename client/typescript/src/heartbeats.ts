@@ -19,7 +19,7 @@ export class Heartbeats {
     private readonly lease: Lease,
     asked: Moment,
     private readonly confirmationLimitMs: number,
-    private readonly acknowledged: () => bigint,
+    private readonly window: { readonly acknowledged: bigint; readonly hasLargeInFlight: boolean },
   ) {
     lease.confirmed(asked);
     this.#timer = this.#beatAfter(asked);
@@ -38,10 +38,8 @@ export class Heartbeats {
   contactChanged(isInContact: boolean): void {
     this.#isInContact = isInContact;
     if (!isInContact) {
-      this.stream.patience.limit(
-        Math.min(CONTACT_GRACE_MS, this.lease.timeoutMs / 3),
-        "has lost contact with the ensemble",
-      );
+      const graceMs = Math.min(CONTACT_GRACE_MS, this.lease.timeoutMs / 3);
+      this.stream.patience.limit(graceMs, "has lost contact with the ensemble");
     }
     this.#expect();
   }
@@ -58,7 +56,7 @@ export class Heartbeats {
   beat(): void {
     this.stop();
     const sent = now();
-    this.stream.write({ $case: "heartbeat", value: { acknowledgedWriteNumber: this.acknowledged() } });
+    this.stream.write({ $case: "heartbeat", value: { acknowledgedWriteNumber: this.window.acknowledged } });
     this.#timer = this.#beatAfter(sent);
     if (this.#waiting.push(sent) === 1 && this.confirmationLimitMs > 0) {
       this.#expect();
@@ -72,7 +70,9 @@ export class Heartbeats {
     if (this.confirmationLimitMs === 0) {
       this.stream.patience.limitSilence((this.lease.timeoutMs * 2) / 3);
     } else if (this.#waiting.length > 0) {
-      this.stream.patience.limitSilence(this.confirmationLimitMs);
+      // During an upload, a member sends a WINDOW_UPDATE only after each 512 KiB.
+      const uploadMs = this.window.hasLargeInFlight ? this.lease.timeoutMs / 2 : 0;
+      this.stream.patience.limitSilence(Math.max(this.confirmationLimitMs, uploadMs));
     } else {
       this.stream.patience.unlimit();
     }

@@ -37,7 +37,6 @@ export async function launch(launcher: string, options: readonly string[]): Prom
   supervisor.on("error", () => undefined); // Without a shell, the launcher fails too, and reports it.
   up.once("close", () => supervisor.kill());
   const pipes = [up.stdout, up.stderr, supervisor.stdin].filter((pipe) => pipe instanceof Socket);
-  const handles = [up, supervisor, ...pipes];
   const ended = new Promise<void>((resolve) => up.once("close", () => resolve()));
   const failure = (what: string): GroveError => new GroveError(`${launcher} up ${what}: ${complaint.trim()}`);
   const stop = async (): Promise<void> => {
@@ -51,7 +50,7 @@ export async function launch(launcher: string, options: readonly string[]): Prom
   });
   try {
     const line = await waitFor(started, START_LIMIT_MS, () => failure("has not started in time"), undefined);
-    handles.forEach((handle) => handle.unref()); // Some versions of Node run a file's last hook only when it is idle.
+    [up, supervisor, ...pipes].forEach((one) => one.unref()); // Some Node versions run the last hook only when idle.
     return { ...(JSON.parse(line) as Description), [Symbol.asyncDispose]: stop };
   } catch (problem) {
     await stop();

@@ -125,6 +125,10 @@ export class Window {
     this.#suspect = oldest;
   }
 
+  get hasLargeInFlight(): boolean {
+    return [...this.#inFlight.values()].some(({ size }) => size > LARGE_BYTES);
+  }
+
   /** Whether there is nothing to send. */
   get isEmpty(): boolean {
     return this.#outgoing.length === 0;

@@ -28,6 +28,7 @@ export class PlayedMember extends EventEmitter implements AsyncDisposable {
   /** The reason with which it refuses an attach. */
   refusal: string | undefined;
   answersHeartbeats = true;
+  answersRequests = true;
   /** Answers that are given to the next reads in place of the true ones. */
   readonly answersToReads: Result[] = [];
   /** The same for writes. */
@@ -75,6 +76,11 @@ export class PlayedMember extends EventEmitter implements AsyncDisposable {
     this.#stream?.session?.goaway();
   }
 
+  /** Sends bytes that belong to no message. */
+  ping(): void {
+    this.#stream?.session?.ping(() => undefined);
+  }
+
   /** Breaks all connections. */
   hangUp(): void {
     this.#sockets.forEach((socket) => socket.destroy());
@@ -119,7 +125,7 @@ export class PlayedMember extends EventEmitter implements AsyncDisposable {
       this.requests.push(...frame.value.requests);
       if (this.breaksAt(frame.value.requests)) {
         this.hangUp();
-      } else {
+      } else if (this.answersRequests) {
         frame.value.requests.forEach((request) => this.#answer(request));
       }
     }

@@ -66,6 +66,30 @@ void test("a heartbeat precedes a large request", LIMIT, async () => {
   assert.deepEqual(frames, ["requests", "heartbeat", "requests"]);
 });
 
+void test("the member may be silent for half the session timeout during an upload", LIMIT, async () => {
+  await using member = await PlayedMember.start({ timeoutMs: 1_500, confirmationLimitMs: 300, answersRequests: false });
+  await using client = await Client.connect(member.address);
+  client.set("/a", Buffer.alloc(70_000)).catch(ignore);
+  await once(member, "requests");
+  member.answersHeartbeats = false;
+  await once(member, "heartbeat");
+  await once(member, "heartbeat");
+  assert.equal(member.connections, 1);
+});
+
+void test("a member that sends only HTTP/2 control frames is not silent", LIMIT, async () => {
+  await using member = await PlayedMember.start({
+    timeoutMs: 1_500,
+    confirmationLimitMs: 300,
+    answersHeartbeats: false,
+  });
+  await using client = await Client.connect(member.address);
+  member.on("heartbeat", () => member.ping());
+  await once(member, "heartbeat");
+  await once(member, "heartbeat");
+  assert.deepEqual([member.connections, client.state], [1, "connected"]);
+});
+
 void test("a client moves at GOAWAY without a suspension", LIMIT, async () => {
   await using member = await PlayedMember.start();
   await using client = await Client.connect(member.address);
