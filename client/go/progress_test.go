@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -23,9 +24,9 @@ type breaking struct {
 	end func(requests []*grovev1.Request) error
 }
 
-func startBreaking(t *testing.T, timeout time.Duration, end func([]*grovev1.Request) error) *breaking {
+func startBreaking(t *testing.T, end func([]*grovev1.Request) error) *breaking {
 	b := &breaking{end: end}
-	b.timeout, b.limit = timeout, testLimit
+	b.timeout, b.limit = sessionTimeout, testLimit
 	b.startAs(t, b)
 	return b
 }
@@ -49,7 +50,7 @@ func (b *breaking) Connect(stream grovev1.SessionService_ConnectServer) error {
 func TestAWriteThatBreaksEveryStreamIsSentAloneAndThenEndsTheSession(t *testing.T) {
 	ctx := begin(t)
 	sizes := make(chan int, 100)
-	line := lineTo(t, startBreaking(t, sessionTimeout, func(requests []*grovev1.Request) error {
+	line := lineTo(t, startBreaking(t, func(requests []*grovev1.Request) error {
 		sizes <- len(requests)
 		return errors.New("reset")
 	}).address)
@@ -74,7 +75,7 @@ func TestAWriteThatBreaksEveryStreamIsSentAloneAndThenEndsTheSession(t *testing.
 func TestStreamsThatTheMemberEndsAreNotFruitless(t *testing.T) {
 	ctx := begin(t)
 	rejections := make(chan struct{}, 7)
-	member := startBreaking(t, sessionTimeout, func([]*grovev1.Request) error {
+	member := startBreaking(t, func([]*grovev1.Request) error {
 		select {
 		case rejections <- struct{}{}:
 			return refused("NO_LEADER")
@@ -94,6 +95,22 @@ func TestAHeartbeatPrecedesALargeRequest(t *testing.T) {
 	before := member.heartbeats.Load()
 	must(client.Set(ctx, "/a", make([]byte, 65<<10)))(t)
 	equal(t, member.heartbeats.Load() > before, true)
+}
+
+func TestALargeUploadMayBeSilentBeyondTheConfirmationLimit(t *testing.T) {
+	ctx := begin(t)
+	var client atomic.Pointer[grove.Client]
+	member := &breaking{end: func([]*grovev1.Request) error {
+		// The upload takes 1.6 s, and a heartbeat waits behind it after 1 s.
+		for ctx.Err() == nil && client.Load().LeaseRemaining() > 1350*time.Millisecond {
+			time.Sleep(time.Millisecond)
+		}
+		return nil
+	}}
+	member.timeout, member.limit = 3*time.Second, 300*time.Millisecond
+	client.Store(openAtFake(ctx, t, member.startAs(t, member).address))
+	must(client.Load().Set(ctx, "/a", make([]byte, 65<<10)))(t)
+	equal(t, member.streams.Load(), 1)
 }
 
 func TestGoAwayOnEveryConnectionIsNeitherAHotLoopNorASuspension(t *testing.T) {
