@@ -85,6 +85,18 @@ async def test_a_heartbeat_precedes_a_large_request() -> None:
             assert member.heartbeats.qsize() == heartbeats
 
 
+async def test_an_upload_may_be_silent_for_half_the_session_timeout() -> None:
+    async with fake_member() as member:
+        member.answers_heartbeats, member.answers_requests, member.confirmation_limit = False, False, 0.01
+        async with Client(member.address, session_timeout=1.2) as client:
+            began = asyncio.get_running_loop().time()
+            writing = asyncio.create_task(client.set("/x", bytes(70_000)))
+            for _ in range(2):
+                await member.peers.get()
+            assert asyncio.get_running_loop().time() - began > 0.59
+            writing.cancel()
+
+
 async def test_control_frames_are_not_silence() -> None:
     async with fake_member() as member:
         member.answers_heartbeats, member.confirmation_limit = False, 0.05

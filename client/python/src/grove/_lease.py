@@ -94,15 +94,16 @@ class Heartbeats:
         """Bytes have arrived, also if they are only a part of a message or an HTTP/2 control frame."""
         self._arrivals += 1
 
-    async def until_silent(self) -> None:
+    async def until_silent(self, is_uploading: Callable[[], object] = bool) -> None:
         """Return when nothing has arrived for the limit, while a heartbeat waited for its answer or to be sent.
 
         The limit is counted in steps. A pause of this process uses up only one, so what came meanwhile is still read.
+        An upload gets at least half the session timeout, because a member confirms its bytes only after each 512 KiB.
         """
         silent_steps = 0
         while silent_steps < _STEPS:
             if not self._unanswered:
                 await asyncio.sleep(self.due_in())
             arrivals = self._arrivals
-            await asyncio.sleep(self._answer_limit / _STEPS)
+            await asyncio.sleep(max(self._answer_limit, 1.5 * self._interval if is_uploading() else 0) / _STEPS)
             silent_steps = silent_steps + 1 if arrivals == self._arrivals else 0

@@ -48,15 +48,14 @@ class Queue:
 
         Raises `BadArgumentsError` when an earlier one of Grove's own is of another kind.
         """
-        is_reader = claim.role is Role.READER
-        if not is_reader and claim.permits == 1:
+        if claim.role is not Role.READER and claim.permits == 1:
             earlier = await self._earlier(name)
             self._refuse_other_kinds(claim, (await self._some_claims(claim, earlier)).values())
             return earlier[-1] if earlier else None
         claims = await self._all_claims()
         earlier = _in_order(claims, name)
         self._refuse_other_kinds(claim, (claims[other] for other in earlier))
-        if is_reader:
+        if claim.role is Role.READER:
             earlier = [other for other in earlier if claims[other] != claim and not _parts(other)[0].endswith(_READERS)]
         elif len(earlier) < claim.permits:
             earlier = [other for other in earlier if _parts(other)[0] != _parts(name)[0]]

@@ -240,7 +240,7 @@ class Session:
 
     async def _serve(self, stream: Stream) -> bool:
         """Open a stream and use it. Returns True when the session is closed, and False to move; raises otherwise."""
-        self._successor = None
+        self._successor, window = None, self.window
         tasks: list[asyncio.Task[None]] = []
         try:
             heartbeats, is_confirming = await self._attach(stream)
@@ -248,7 +248,7 @@ class Session:
             tasks = [
                 asyncio.create_task(self._read(stream, heartbeats, is_confirming), name="grove-reader"),
                 asyncio.create_task(self._write(stream, heartbeats), name="grove-writer"),
-                asyncio.create_task(heartbeats.until_silent(), name="grove-silence"),
+                asyncio.create_task(heartbeats.until_silent(lambda: window.find(window.large_xid)), name="grove-quiet"),
                 asyncio.create_task(self._connect_successor(stream), name="grove-handover"),
             ]
             reader, _, silence, handover = tasks
@@ -431,10 +431,11 @@ class Session:
         try:
             while True:
                 self._wake.clear()
+                large_xid = self.window.large_xid
                 if heartbeats.due_in() <= 0:
                     frame = self._heartbeat(heartbeats)
                 elif requests := self._next_requests():
-                    if self.window.frame_has_large:  # The transfer gets a whole lease.
+                    if self.window.large_xid != large_xid:  # The transfer gets a whole lease.
                         await stream.write(self._heartbeat(heartbeats))
                     frame = session_pb2.ConnectRequest(requests=requests)
                 elif self._closing_since is not None and self._has_nothing_to_send():

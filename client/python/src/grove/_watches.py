@@ -214,9 +214,8 @@ class Watches:
     def is_excess(self, pending: Pending, refusal: errors.GroveError) -> bool:
         """Whether a member has no room for a new watch. Only that watch fails: each new stream would end alike."""
         watch = self._all.get(pending.request.add_watch.watch_id)
-        is_new = not (watch and watch._has_room)
         is_full = refusal.metadata.get("limited_by") in ("watches", "watches_bytes")
-        return is_new and (is_full or "tenant" in refusal.metadata)
+        return not (watch and watch._has_room) and (is_full or "tenant" in refusal.metadata)
 
     def remove(self, watch: Watch) -> None:
         """Remove a watch without waiting for the answer."""

@@ -93,7 +93,7 @@ class Window:
         self._in_flight_max = _WAITING_MAX
         self._oldest: Pending | None = None  # It has been waiting since the current stream attached.
         self.fruitless = 0  # How many streams in a row broke while `_oldest` waited.
-        self.frame_has_large = False
+        self.large_xid = 0  # The last large request that was sent.
         self.writes_max = 1
         self.request_bytes_max = 0
 
@@ -134,7 +134,7 @@ class Window:
     def next_frame(self) -> session_pb2.Requests | None:
         """Take the requests that may be sent now."""
         frame = session_pb2.Requests()
-        size, self.frame_has_large = 0, False
+        size = 0
         while self._outgoing:
             pending = self._outgoing[0]
             if pending.is_useless:
@@ -155,7 +155,7 @@ class Window:
             self._writes_in_flight += pending.is_write
             frame.requests.append(pending.request)
             size += pending.size
-            self.frame_has_large |= pending.size > _LARGE_BYTES
+            self.large_xid = pending.request.xid if pending.size > _LARGE_BYTES else self.large_xid
         if not size:
             return None
         frame.acknowledged_write_number = self.acknowledged

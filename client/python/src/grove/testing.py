@@ -48,9 +48,9 @@ class Member:
             raise RuntimeError(f"{self._launcher!r} was not found: install Grove, and set GROVE to its bin/grove")
         with contextlib.ExitStack() as resources:
             folder = Path(resources.enter_context(tempfile.TemporaryDirectory(prefix="grove-")))
-            command = [self._launcher, "up", "--members=1", "--base-port=0", "--json", f"--data={folder / 'data'}"]
+            up = [self._launcher, "up", "--members=1", "--base-port=0", "--json", f"--data={folder / 'data'}"]
+            command = ["/bin/sh", "-c", _SUPERVISOR, str(folder), *up, *self._options]
             log = resources.enter_context((folder / "log").open("wb"))
-            command = ["/bin/sh", "-c", _SUPERVISOR, str(folder), *command, *self._options]
             process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log)
             resources.callback(process.communicate, b"\n")  # A forked child may keep the pipe open.
             if not (line := _run(_first_line(process))):
