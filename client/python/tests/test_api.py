@@ -204,5 +204,5 @@ def test_a_member_that_cannot_start_says_why() -> None:
 
 
 def test_a_counter_adds_to_any_number_that_it_reads(grove_client: grove.sync.Client) -> None:
-    grove_client.create("/n", "\ufeff +007\n".encode())
+    grove_client.create("/n", b"0" * 63 + b"7\x0c")
     assert grove_client.counter("/n").add(1) == 8
