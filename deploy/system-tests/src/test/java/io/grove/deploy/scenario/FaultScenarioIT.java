@@ -1,0 +1,47 @@
+package io.grove.deploy.scenario;
+
+import com.google.protobuf.Struct;
+import io.grove.deploy.system.Distribution;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The Java client runs the shared fault scenarios, on one member behind a faulty link. */
+@Timeout(value = 5, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class FaultScenarioIT {
+    private static final Path FAULTS = ScenarioPlayer.SCENARIOS.resolve("faults");
+    private static final Struct MEND = Json.parse("{\"mend\": true}");
+
+    private static FaultyLink link;
+
+    @BeforeAll
+    static void start() throws IOException {
+        link = new FaultyLink(Distribution.launcher());
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        link.close();
+    }
+
+    static List<String> files() throws IOException {
+        return ScenarioPlayer.files(FAULTS);
+    }
+
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("files")
+    void theJavaClientPlays(String file) throws Exception {
+        link.apply(MEND);
+        ScenarioPlayer.reset(link.config("direct"));
+        try (ScenarioPlayer player = new ScenarioPlayer(link)) {
+            player.play(Json.parse(Files.readString(FAULTS.resolve(file))));
+        }
+    }
+}
