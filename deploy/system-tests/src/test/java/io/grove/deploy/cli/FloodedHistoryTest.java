@@ -9,6 +9,7 @@ import io.grove.client.ClientConfig;
 import io.grove.client.Credential;
 import io.grove.client.GroveClient;
 import io.grove.deploy.cli.Commands.Outcome;
+import io.grove.server.TestSnapshots;
 import io.grove.server.testing.TestEnsemble;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -35,7 +36,7 @@ class FloodedHistoryTest {
                 1,
                 "--super.digest=super:xQJmxLMiHGwaqBvst5y6rkB6HQs=",
                 "--history.disk.bytes.max=54MiB",
-                "--snapshot.log.bytes=4MiB",
+                "--snapshot.log.bytes=1024MiB",
                 "--log.bytes.kept=4MiB")) {
             String address = "127.0.0.1:" + ensemble.clientPort("m1");
             Commands admin = Commands.at(address).with("--auth=digest:super:admin");
@@ -51,14 +52,22 @@ class FloodedHistoryTest {
                         "digest:" + name + ":" + Base64.getEncoder().encodeToString(hash));
             }
             owner.ok("create", "/shipping/rates", "old");
+            TestSnapshots.take(ensemble.server("m1"));
 
-            flood(address, 20);
+            // The log between these two snapshots exceeds the limit, so it cannot be retained.
+            flood(address, 32);
             owner.ok("rm", "/shipping/rates");
             String inGap = Instant.now().toString();
-            flood(address, 20);
+            flood(address, 24);
+            TestSnapshots.take(ensemble.server("m1"));
+
             owner.ok("create", "/shipping/routes", "precious");
             owner.ok("rm", "/shipping/routes");
-            flood(address, 70);
+            TestSnapshots.take(ensemble.server("m1"));
+            for (int round = 0; round < 10; round++) {
+                flood(address, 8);
+                TestSnapshots.take(ensemble.server("m1"));
+            }
 
             String early = "--before=" + deletion(owner, "/shipping/rates");
             await().atMost(Duration.ofSeconds(30))
