@@ -1,0 +1,157 @@
+package io.grove.deploy.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.grove.Grove;
+import io.grove.client.ClientConfig;
+import io.grove.client.GroveClient;
+import io.grove.client.SessionEvent;
+import io.grove.client.recipe.DistributedLock;
+import io.grove.client.recipe.DistributedLock.Held;
+import io.grove.ensemble.EnsembleLayout;
+import io.grove.ensemble.LocalEnsemble;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the manual's proxy configurations, with a client behind each proxy. */
+@Tag("long")
+@Timeout(600)
+class ProxiesIT {
+    private static final Path PAGE = Path.of("../../docs/operate/proxies.md");
+    private static final Duration LONG = Duration.ofMinutes(1);
+
+    /** Longer than the default timeouts of all three proxies. */
+    private static final Duration IDLE = Duration.ofSeconds(70);
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    Path folder;
+
+    private final List<Process> proxies = new ArrayList<>();
+    private final List<GroveClient> clients = new ArrayList<>();
+
+    @AfterEach
+    void stop() {
+        clients.forEach(GroveClient::close);
+        proxies.forEach(Process::destroy);
+        proxies.forEach(proxy -> assertThat(proxy.onExit()).succeedsWithin(LONG));
+    }
+
+    @Test
+    void sessionsSurviveLargeWritesIdlingAndReloads() throws Exception {
+        EnsembleLayout layout = EnsembleLayout.atFreePorts(folder.resolve("grove"), 3);
+        try (LocalEnsemble ensemble = LocalEnsemble.at(layout, Distribution.launcher(), List.of())) {
+            ensemble.startAll();
+            ensemble.awaitReady(Distribution.patience());
+            Process nginx = startNginx(layout);
+            Process haproxy = startHaproxy(layout);
+            startTraefik(layout);
+            List<SessionEvent> events = new CopyOnWriteArrayList<>();
+            List<Held> locks = new ArrayList<>();
+            for (GroveClient client : clients) {
+                locks.add(new DistributedLock(client, "/lock-" + locks.size()).acquire(LONG));
+                client.addSessionListener(events::add);
+                client.blocking().sync();
+            }
+            events.clear();
+
+            writeLargeValues();
+            await().during(IDLE).atMost(IDLE.plus(LONG)).until(() -> locks.stream().allMatch(Held::isCertain));
+            assertThat(events).as("reconnects").isEmpty();
+
+            reload(nginx, "HUP");
+            reload(haproxy, "USR2");
+            writeLargeValues();
+            assertThat(locks).allMatch(Held::isCertain);
+            clients.forEach(GroveClient::close);
+        }
+    }
+
+    private void writeLargeValues() throws InterruptedException {
+        for (GroveClient client : clients) {
+            for (int i = 0; i < 3; i++) {
+                client.blocking().set("/", new byte[1 << 20]);
+            }
+        }
+    }
+
+    /** The old workers exit only when their clients have left. */
+    private static void reload(Process proxy, String signal) throws Exception {
+        List<ProcessHandle> workers = proxy.children().toList();
+        assertThat(workers).isNotEmpty();
+        assertThat(new ProcessBuilder("sh", "-c", "kill -" + signal + " " + proxy.pid()).start().waitFor()).isZero();
+        await().atMost(LONG).until(() -> workers.stream().noneMatch(ProcessHandle::isAlive));
+    }
+
+    private Process startNginx(EnsembleLayout layout) throws IOException {
+        String address = freeAddress();
+        StringBuilder paths = new StringBuilder();
+        for (String kind : List.of("client_body", "proxy", "fastcgi", "uwsgi", "scgi")) {
+            paths.append(kind).append("_temp_path ").append(kind).append(";");
+        }
+        String around = "daemon off; pid nginx.pid; error_log stderr; events {} http { access_log off; " + paths;
+        Path file = Files.writeString(folder.resolve("nginx.conf"), around + block("nginx", 0, address, layout) + "}");
+        return start(address, "nginx", "-p", folder.toString(), "-e", "stderr", "-c", file.toString());
+    }
+
+    private Process startHaproxy(EnsembleLayout layout) throws IOException {
+        String address = freeAddress();
+        Files.writeString(folder.resolve("haproxy.cfg"), "global\n maxconn 100\n" + block("haproxy", 0, address, layout));
+        return start(address, "haproxy", "-W", "-db", "-f", "haproxy.cfg");
+    }
+
+    private void startTraefik(EnsembleLayout layout) throws IOException {
+        String address = freeAddress();
+        String around = "global: {checkNewVersion: false}\nproviders: {file: {filename: dynamic.yaml}}\n";
+        Files.writeString(folder.resolve("static.yaml"), around + block("yaml", 0, address, layout));
+        Files.writeString(folder.resolve("dynamic.yaml"), block("yaml", 1, address, layout));
+        start(address, "traefik", "--configFile=static.yaml");
+    }
+
+    private Process start(String address, String... command) throws IOException {
+        Process proxy = new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve(command[0] + ".log").toFile())
+                .start();
+        proxies.add(proxy);
+        clients.add(Grove.connect(ClientConfig.of(address).withLearnMembers(false)));
+        return proxy;
+    }
+
+    /** A code block of the page, with this test's addresses. */
+    private static String block(String language, int index, String address, EnsembleLayout layout) throws IOException {
+        String text = Pattern.compile("(?s)```" + language + "\n(.*?)```")
+                .matcher(Files.readString(PAGE))
+                .results()
+                .toList()
+                .get(index)
+                .group(1)
+                .replace("0.0.0.0:4101", address);
+        List<String> members = List.of(layout.clientAddresses().split(","));
+        for (int i = 0; i < members.size(); i++) {
+            text = text.replace("grove-" + (i + 1) + ":4101", members.get(i));
+        }
+        return text;
+    }
+
+    private static String freeAddress() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return "127.0.0.1:" + socket.getLocalPort();
+        }
+    }
+}
