@@ -59,7 +59,8 @@ public record Watch(
             // Only caches need to know of ACL changes. They watch a subtree with its data.
             return mode == WatchMode.PERSISTENT_RECURSIVE
                     && filter.withData()
-                    && watchable.path().isWithin(path);
+                    && watchable.path().isWithin(path)
+                    && filter.passes(type, path, watchable.path());
         }
         boolean isOwn = watchable.path().equals(path) && mode.awaits(type);
         boolean isBelow = mode == WatchMode.PERSISTENT_RECURSIVE

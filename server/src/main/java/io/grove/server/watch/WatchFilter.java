@@ -23,7 +23,7 @@ public record WatchFilter(Set<WatchEventType> types, OptionalInt depth, boolean 
     }
 
     boolean passes(WatchEventType type, ZnodePath watched, ZnodePath changed) {
-        return (types.isEmpty() || types.contains(type))
+        return (types.isEmpty() || type == WatchEventType.RESYNC || types.contains(type))
                 && (depth.isEmpty() || changed.depth() - watched.depth() <= depth.getAsInt());
     }
 }

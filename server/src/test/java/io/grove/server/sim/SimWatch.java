@@ -132,6 +132,8 @@ final class SimWatch {
                     && watch.mode() == WatchMode.PERSISTENT_RECURSIVE
                     && watch.filter().withData()
                     && changed.path().isWithin(watch.path())
+                    && changed.path().depth() - watch.path().depth()
+                            <= watch.filter().depth().orElse(Integer.MAX_VALUE)
                     && caller.may(Permission.READ, changed.acl()) != caller.may(Permission.READ, changed.oldAcl())) {
                 expected.add(new Oracle.Expected(
                         z, WatchEventType.RESYNC, watch.path().value()));
