@@ -145,9 +145,11 @@ class Shared:
     def __exit__(
         self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
     ) -> None:
-        """Release this thread's acquisition, or else an ended thread's, or the oldest."""
+        """Release this thread's acquisition, or else the only one."""
         if (owner := threading.current_thread()) not in self._holders:
-            owner = min(list(self._holders), key=lambda thread: thread.is_alive(), default=owner)
+            if len(holders := list(self._holders)) > 1:
+                raise RuntimeError("several threads hold this object; release it in the thread that acquired it")
+            owner = holders[0] if holders else owner
         if attempt := self._holders.pop(owner, None):
             attempt.release()
 

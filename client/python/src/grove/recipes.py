@@ -82,11 +82,13 @@ class Lock:
             await asyncio.wait({guard})
 
     def _release(self) -> asyncio.Task[None] | None:
-        """Release this task's acquisition, or else an ended task's, or the oldest. Returns the guard, which ends."""
+        """Release this task's acquisition, or else the only one. Returns the guard, which is about to end."""
         if not self._holders:
             return None
         if (owner := asyncio.current_task()) not in self._holders:
-            owner = max(self._holders, key=lambda task: bool(task and task.done()))
+            if len(self._holders) > 1:
+                raise RuntimeError("several tasks hold this object; release it in the task that acquired it")
+            (owner,) = self._holders
         own, loss, guard = self._holders.pop(owner)
         loss.set()  # A guard that is cancelled before its start does nothing.
         own.abandon()

@@ -128,8 +128,8 @@ public final class DistributedLock {
     }
 
     /**
-     * The same as {@link #acquire}, but returns empty when the lock was not free in time. A limit of zero or
-     * less takes the lock if it is free, and waits up to 10 s for the ensemble's answer.
+     * The same as {@link #acquire}, but returns empty when the lock was not free in time. A limit of zero
+     * takes the lock if it is free, and waits up to 10 s for the ensemble's answer.
      */
     public Optional<Held> tryAcquire(Duration limit) throws InterruptedException {
         if (client.onCallbackThread()) {
@@ -137,7 +137,7 @@ public final class DistributedLock {
         }
         long limitNanos = TimeUnit.NANOSECONDS.convert(limit); // Converted first, because it refuses null.
         try {
-            return limitNanos > 0
+            return limitNanos != 0
                     ? Optional.of(await(acquireAsync(), limitNanos, Held::close))
                     : await(tryAcquireAsync(), ANSWER_NANOS, held -> held.ifPresent(Held::close));
         } catch (TimeoutException e) {
