@@ -277,6 +277,7 @@ func (s *session) take(frame *grovev1.ConnectResponse) *Error {
 	root(s.config.Root).remove(frame.GetItems())
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	s.pulse.heard = time.Now()
 	switch content := frame.Frame.(type) {
 	case *grovev1.ConnectResponse_Items:
 		for _, item := range content.Items.Items {

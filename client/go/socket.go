@@ -10,16 +10,31 @@ import (
 	"google.golang.org/grpc/connectivity"
 )
 
+const controlBytesMax = 128
+
 // timedSocket records when bytes last arrived, so that a slow transfer is not mistaken for a silent member.
 type timedSocket struct {
 	net.Conn
-	opened   time.Time
-	lastRead atomic.Int64 // Nanoseconds since opened.
+	opened      time.Time
+	lastRead    atomic.Int64 // Nanoseconds since opened.
+	lastContent atomic.Int64 // The same for a read that is too large to hold only HTTP/2 control frames.
 }
 
 func (t *timedSocket) Read(buffer []byte) (int, error) {
-	defer func() { t.lastRead.Store(int64(time.Since(t.opened))) }()
-	return t.Conn.Read(buffer)
+	count, err := t.Conn.Read(buffer)
+	t.lastRead.Store(int64(time.Since(t.opened)))
+	if count > controlBytesMax {
+		t.lastContent.Store(t.lastRead.Load())
+	}
+	return count, err
+}
+
+// lastProgress returns when bytes last arrived. A proxy sends control frames even if its member is dead.
+func (t *timedSocket) lastProgress(withControlFrames bool) time.Time {
+	if withControlFrames {
+		return t.opened.Add(time.Duration(t.lastRead.Load()))
+	}
+	return t.opened.Add(time.Duration(t.lastContent.Load()))
 }
 
 // awaitGoAway waits for GOAWAY and then opens the next socket, while the current stream still serves the session. It

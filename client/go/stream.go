@@ -167,13 +167,14 @@ func (s *session) awaitSilence(ctx context.Context, socket *timedSocket) bool {
 	for isAfterPause := false; ; {
 		s.mu.Lock()
 		now := time.Now()
+		isUploading := s.window.hasInFlight(func(p *pending) bool { return p.size > largeBytes })
 		if isAfterPause {
 			s.pulse.heard = now
-		} else if read := socket.opened.Add(time.Duration(socket.lastRead.Load())); read.After(s.pulse.heard) {
+		} else if read := socket.lastProgress(isUploading && s.lease().Load().remaining() > 0); read.After(s.pulse.heard) {
 			s.pulse.heard = read
 		}
 		since, limit := s.pulse.silence()
-		if s.window.hasInFlight(func(p *pending) bool { return p.size > largeBytes }) {
+		if isUploading {
 			limit = max(limit, s.pulse.timeout/2) // A member confirms an upload only after each 512 KiB.
 		}
 		s.mu.Unlock()

@@ -24,6 +24,7 @@ WAIT_SECONDS = 55
 CHUNK_BYTES = 8192
 FRAME_HEADER_BYTES = 9
 GOAWAY = 7
+WINDOW_UPDATE = 8
 
 
 class FaultError(Exception):
@@ -142,6 +143,14 @@ class Connection:
         target.write(data)
         await target.drain()
 
+    async def send_control_frames(self) -> None:
+        """While stalled, behave like a working proxy in front of a frozen member."""
+        while not self.closed.is_set():
+            await asyncio.sleep(0.1)
+            async with self._between_frames:
+                if self.is_stalled:
+                    self._client.write(struct.pack(">xHBxII", 4, WINDOW_UPDATE, 0, 1))
+
     async def go_away(self) -> None:
         """Announce a graceful shutdown as a proxy does at a reload, and wait until the client has left."""
         async with self._between_frames:
@@ -186,6 +195,7 @@ class Link:
                 self.connections.add(connection)
                 parts = connection.carry_requests(client, to_member), connection.carry_responses(member)
                 tasks = [asyncio.ensure_future(part) for part in (*parts, connection.closed.wait())]
+                tasks.append(asyncio.ensure_future(connection.send_control_frames()))
                 await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
                 self.connections.discard(connection)
                 connection.closed.set()

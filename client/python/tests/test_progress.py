@@ -14,7 +14,7 @@ from grove._members import Members
 from grove._stream import Stream
 from grove._window import Pending, Window
 from grove.v1.session_pb2 import Request
-from test_grpc import frame, goaway
+from test_grpc import goaway
 
 
 class Client(grove.Client):
@@ -91,20 +91,21 @@ async def test_an_upload_may_be_silent_for_half_the_session_timeout() -> None:
         async with Client(member.address, session_timeout=1.2) as client:
             began = asyncio.get_running_loop().time()
             writing = asyncio.create_task(client.set("/x", bytes(70_000)))
-            for _ in range(2):
+            for _ in range(len(client.streams) + 1):
                 await member.peers.get()
             assert asyncio.get_running_loop().time() - began > 0.59
             writing.cancel()
 
 
-async def test_control_frames_are_not_silence() -> None:
-    async with fake_member() as member:
-        member.answers_heartbeats, member.confirmation_limit = False, 0.05
-        async with Client(member.address, session_timeout=0.6) as client:
-            while member.heartbeats.qsize() < 3:
-                client.streams[0].call.data_received(frame(8, 0, (1).to_bytes(4, "big")))  # WINDOW_UPDATE
-                await asyncio.sleep(0)
-            assert len(client.streams) == 1
+@pytest.mark.parametrize(("size", "is_progress"), [(1, False), (70_000, True)])
+async def test_control_frames_are_progress_only_during_an_upload(size: int, is_progress: bool) -> None:
+    async with fake_member() as member, Client(member.address) as client:
+        member.answers_requests = False
+        writing = asyncio.create_task(client.set("/x", bytes(size)))
+        await member.request("set")
+        session = client._linked().session
+        assert (session._is_progress(13), session._is_progress(1_000)) == (is_progress, True)
+        writing.cancel()
 
 
 async def test_moves_at_goaway_without_suspension_or_a_hot_loop() -> None:

@@ -72,7 +72,9 @@ export class Heartbeats {
     } else if (this.#waiting.length > 0) {
       // During an upload, a member sends a WINDOW_UPDATE only after each 512 KiB.
       const uploadMs = this.window.hasLargeInFlight ? this.lease.timeoutMs / 2 : 0;
-      this.stream.patience.limitSilence(Math.max(this.confirmationLimitMs, uploadMs));
+      // A proxy sends control frames even if its member is dead, so they count only then.
+      const isUploading = (): boolean => this.window.hasLargeInFlight && this.lease.remainingMs() > 0;
+      this.stream.patience.limitSilence(Math.max(this.confirmationLimitMs, uploadMs), isUploading);
     } else {
       this.stream.patience.unlimit();
     }

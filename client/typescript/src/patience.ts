@@ -18,6 +18,7 @@ export class Patience {
   #limit: Limit | undefined;
   #timer: NodeJS.Timeout | undefined;
   #isStopped = false;
+  #countsControlFrames = (): boolean => false;
 
   constructor(
     private readonly socket: Socket,
@@ -29,8 +30,9 @@ export class Patience {
     this.#set(milliseconds, what, false);
   }
 
-  /** Gives the member up when nothing at all arrives for this time. */
-  limitSilence(milliseconds: number): void {
+  /** Gives the member up when no bytes of a message arrive for this time, and no control frames that count. */
+  limitSilence(milliseconds: number, countsControlFrames = (): boolean => false): void {
+    this.#countsControlFrames = countsControlFrames;
     this.#set(milliseconds, "is not responding", true);
   }
 
@@ -80,7 +82,7 @@ export class Patience {
     }
     const lateMs = (): number => performance.now() - limit.began - limit.milliseconds;
     if (lateMs() >= 0) {
-      if (limit.isOfSilence && this.socket.bytesRead > limit.bytesRead) {
+      if (limit.isOfSilence && this.socket.bytesRead > limit.bytesRead && this.#countsControlFrames()) {
         this.#restart(limit, false); // Frames of HTTP/2 itself, as when the member takes a long request.
       } else if (!limit.wasPaused && lateMs() > limit.milliseconds * PAUSED_SHARE) {
         this.#restart(limit, true); // What was written before the pause may only now be sent.

@@ -75,7 +75,7 @@ class Call(asyncio.Protocol):
     def __init__(self, member: str, tls: ssl.SSLContext | None) -> None:
         self._member = member
         self._tls = tls
-        self.on_bytes: Callable[[], None] = lambda: None
+        self.on_bytes: Callable[[int], None] = lambda count: None
         self._h2 = _Connection(H2Configuration(header_encoding="latin-1"))
         self.goaway = self._h2.goaway = asyncio.Event()
         self._transport: asyncio.Transport | None = None
@@ -161,7 +161,7 @@ class Call(asyncio.Protocol):
     def data_received(self, data: bytes) -> None:
         if self._end:
             return
-        self.on_bytes()
+        self.on_bytes(len(data))
         try:
             for event in self._h2.receive_data(data):
                 self._take(event)

@@ -91,7 +91,7 @@ class Heartbeats:
         return self._unanswered.popleft() if self._unanswered else None
 
     def heard(self) -> None:
-        """Bytes have arrived, also if they are only a part of a message or an HTTP/2 control frame."""
+        """A message has arrived, or another sign of progress."""
         self._arrivals += 1
 
     async def until_silent(self, is_uploading: Callable[[], object] = bool) -> None:

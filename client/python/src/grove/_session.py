@@ -27,6 +27,7 @@ from grove.v1 import common_pb2, session_pb2
 _LOG = logging.getLogger("grove")
 _CONTACT_GRACE = 1.0
 _REOPEN_DELAY_MAX = 0.2  # The sessions of many clients may expire at once.
+_CONTROL_BYTES_MAX = 128
 _GOAWAY_SOON = 1.0
 _GOAWAY_PAUSE_MAX = 60.0
 _NO_ANSWER = "no member has answered yet: are the addresses right, and does the client use TLS if the members do?"
@@ -244,7 +245,7 @@ class Session:
         tasks: list[asyncio.Task[None]] = []
         try:
             heartbeats, is_confirming = await self._attach(stream)
-            stream.call.on_bytes = heartbeats.heard
+            stream.call.on_bytes = lambda count: heartbeats.heard() if self._is_progress(count) else None
             tasks = [
                 asyncio.create_task(self._read(stream, heartbeats, is_confirming), name="grove-reader"),
                 asyncio.create_task(self._write(stream, heartbeats), name="grove-writer"),
@@ -266,6 +267,10 @@ class Session:
             for task in tasks:
                 task.cancel()
             await asyncio.gather(*tasks, return_exceptions=True)
+
+    def _is_progress(self, count: int) -> bool:
+        """Judge one read. A proxy sends control frames even if its member is dead, so they count only in an upload."""
+        return count > _CONTROL_BYTES_MAX or bool(self.window.find(self.window.large_xid) and self.lease.remaining())
 
     async def _connect_successor(self, old: Stream) -> None:
         """After a GOAWAY, the old stream stays in use until this returns. Moves get rarer if each meets another one."""
@@ -365,6 +370,7 @@ class Session:
             async with timeout(None) as without_contact:
                 while True:
                     frame = await stream.read()
+                    heartbeats.heard()
                     kind = frame.WhichOneof("frame")
                     if kind == "items":
                         for item in frame.items.items:

@@ -67,13 +67,12 @@ final class Heartbeats {
     }
 
     /**
-     * Bytes have arrived, which is progress but does not extend the lease. A proxy may answer each heartbeat with
-     * WINDOW_UPDATE although its member is dead, so control frames count only until a heartbeat has waited a timeout.
+     * Bytes have arrived, which is progress but does not extend the lease. A proxy sends WINDOW_UPDATE even if its
+     * member is dead, so control frames count only during an upload, and only while the lease lasts.
      */
-    void bytesArrived(int count, long nowNanos) {
-        Moment oldest = unanswered.peek();
-        if (count > CONTROL_BYTES_MAX || oldest == null || nowNanos - oldest.nanos() < lease.timeoutNanos()) {
-            received(nowNanos);
+    void bytesArrived(int count, boolean isUploading, Moment now) {
+        if (count > CONTROL_BYTES_MAX || (isUploading && lease.remainingNanos(now) > 0)) {
+            received(now.nanos());
         }
     }
 
@@ -119,11 +118,11 @@ final class Heartbeats {
      * Whether the member counts as dead. To be called at each tick: it takes two ticks in a row, because after a short
      * pause of this process the first may come before the member's frames are read.
      *
-     * @param periodsMin how many heartbeat periods must pass without progress, because heartbeats wait behind an upload
+     * @param isUploading allows half the session timeout, because a member acknowledges only every 512 KiB
      */
-    boolean checkSilence(long nowNanos, int periodsMin) {
+    boolean checkSilence(long nowNanos, boolean isUploading) {
         boolean wasBefore = wasSilent;
-        wasSilent = nanosToSilence(nowNanos) <= 0 && nowNanos - receivedNanos >= periodsMin * periodNanos();
+        wasSilent = nanosToSilence(nowNanos) <= 0 && (!isUploading || nowNanos - receivedNanos >= lease.timeoutNanos() / 2);
         return wasBefore && wasSilent;
     }
 

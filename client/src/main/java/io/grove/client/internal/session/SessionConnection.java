@@ -311,7 +311,7 @@ final class SessionConnection implements StreamAttempt.Owner {
         if (ticks.takeProgress(now)) {
             traffic.reportProgress();
         }
-        streams.tick(wasPaused, traffic.uploadPeriods());
+        streams.tick(wasPaused, traffic.isUploading());
         ticks.next(calmNanos());
     }
 

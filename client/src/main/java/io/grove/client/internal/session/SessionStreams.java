@@ -144,9 +144,9 @@ final class SessionStreams {
         return endPolicy.meaning(end, wasServed, loop.now());
     }
 
-    void tick(boolean wasPaused, int uploadPeriods) {
+    void tick(boolean wasPaused, boolean isUploading) {
         if (attempt != null) {
-            attempt.tick(wasPaused, uploadPeriods);
+            attempt.tick(wasPaused, isUploading);
         }
     }
 

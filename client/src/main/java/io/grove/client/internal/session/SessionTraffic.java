@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 final class SessionTraffic {
     private static final Logger LOG = LoggerFactory.getLogger(SessionTraffic.class);
 
-    /** A larger frame is an upload: on a slow link it can delay the heartbeats behind it. */
+    /** A larger request is an upload: on a slow link it can delay the heartbeats behind it. */
     private static final int UPLOAD_BYTES = 64 << 10;
 
     private final WatchRegistry watches;
@@ -104,7 +104,8 @@ final class SessionTraffic {
             if (frame == null) {
                 break;
             }
-            if (frame.getSerializedSize() > UPLOAD_BYTES) {
+            if (frame.getSerializedSize() > UPLOAD_BYTES
+                    && frame.getRequestsList().stream().anyMatch(one -> one.getSerializedSize() > UPLOAD_BYTES)) {
                 uploadXid = frame.getRequests(frame.getRequestsCount() - 1).getXid();
                 present.beforeUpload();
             }
@@ -112,12 +113,8 @@ final class SessionTraffic {
         }
     }
 
-    /**
-     * How many heartbeat periods the member may be silent during an upload, which it acknowledges only every 512 KiB.
-     * Two leave time to move within the lease if the member is dead. A retry gets the whole session timeout.
-     */
-    int uploadPeriods() {
-        return window.find(uploadXid) == null ? 0 : window.fruitlessStreams() == 0 ? 2 : 3;
+    boolean isUploading() {
+        return window.find(uploadXid) != null;
     }
 
     /**

@@ -39,6 +39,7 @@ final class StreamAttempt implements Dialer.Listener {
     private boolean connected;
     private boolean isAsked;
     private boolean isConnectionEnding;
+    private boolean isUploading;
 
     /** Null until the member has opened or attached the session. */
     private @Nullable Heartbeats heartbeats;
@@ -160,7 +161,7 @@ final class StreamAttempt implements Dialer.Listener {
     public void bytesArrived(int count) {
         // Bytes that the client does not read must not put off the probe, which extends the lease meanwhile.
         if (heartbeats != null && !callbackQueue.isFull()) {
-            heartbeats.bytesArrived(count, runtime.loop().nowNanos());
+            heartbeats.bytesArrived(count, isUploading, runtime.loop().now());
         }
     }
 
@@ -234,9 +235,10 @@ final class StreamAttempt implements Dialer.Listener {
      * Checks the timers of an open session: sends a heartbeat, or ends the stream.
      *
      * @param wasPaused whether this process has not run for a while
-     * @param uploadPeriods see {@link Heartbeats#checkSilence}
+     * @param uploads whether a large request is in flight
      */
-    void tick(boolean wasPaused, int uploadPeriods) {
+    void tick(boolean wasPaused, boolean uploads) {
+        isUploading = uploads;
         Dialer.MemberStream present = stream;
         Heartbeats beats = heartbeats;
         if (present == null || beats == null) {
@@ -254,7 +256,7 @@ final class StreamAttempt implements Dialer.Listener {
             beats.notListening(now.nanos());
             askPast(present, beats, now.nanos());
         }
-        if (beats.checkSilence(now.nanos(), uploadPeriods)) {
+        if (beats.checkSilence(now.nanos(), isUploading)) {
             end("is not responding");
         } else if (beats.isMemberUseless(now.nanos())) {
             leave("has lost contact with the ensemble");
@@ -265,6 +267,7 @@ final class StreamAttempt implements Dialer.Listener {
 
     /** Gives an upload nearly a whole session timeout, without a heartbeat for every frame on a fast link. */
     void beforeUpload() {
+        isUploading = true;
         if (heartbeats != null && heartbeats.isDue(runtime.loop().now(), 32)) {
             heartbeat();
         }

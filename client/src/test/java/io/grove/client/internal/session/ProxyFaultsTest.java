@@ -116,8 +116,18 @@ class ProxyFaultsTest {
     }
 
     @Test
-    void controlFramesKeepTheStreamOnlyForOneTimeout() {
+    void controlFramesDoNotHideADeadMember() {
         test.dialer.mute.add(test.dialer.last().member);
+
+        trickle(13, TIMEOUT_MS * 3 / 4);
+
+        assertThat(streams).hasSize(2);
+    }
+
+    @Test
+    void controlFramesKeepTheStreamDuringAnUploadWhileTheLeaseLasts() {
+        test.dialer.mute.add(test.dialer.last().member);
+        write(100_000);
 
         trickle(13, TIMEOUT_MS);
         assertThat(streams).hasSize(1);
@@ -147,9 +157,9 @@ class ProxyFaultsTest {
         assertThat(first.arrived).extracting(ConnectRequest::hasHeartbeat).containsExactly(true, false);
         test.dialer.mute.add(first.member);
 
-        test.loop.advance(TIMEOUT_MS * 2 / 3);
+        test.loop.advance(TIMEOUT_MS * 2 / 5);
         assertThat(streams).hasSize(1);
-        test.loop.advance(TIMEOUT_MS / 6);
+        test.loop.advance(TIMEOUT_MS / 4);
 
         assertThat(streams).as("a dead member is left within the lease").hasSize(2);
     }

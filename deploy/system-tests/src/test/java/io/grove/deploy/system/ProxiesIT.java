@@ -70,7 +70,9 @@ class ProxiesIT {
             events.clear();
 
             writeLargeValues();
-            await().during(IDLE).atMost(IDLE.plus(LONG)).until(() -> locks.stream().allMatch(Held::isCertain));
+            await().during(IDLE)
+                    .atMost(IDLE.plus(LONG))
+                    .until(() -> locks.stream().allMatch(Held::isCertain));
             assertThat(events).as("reconnects").isEmpty();
 
             reload(nginx, "HUP");
@@ -93,7 +95,10 @@ class ProxiesIT {
     private static void reload(Process proxy, String signal) throws Exception {
         List<ProcessHandle> workers = proxy.children().toList();
         assertThat(workers).isNotEmpty();
-        assertThat(new ProcessBuilder("sh", "-c", "kill -" + signal + " " + proxy.pid()).start().waitFor()).isZero();
+        assertThat(new ProcessBuilder("sh", "-c", "kill -" + signal + " " + proxy.pid())
+                        .start()
+                        .waitFor())
+                .isZero();
         await().atMost(LONG).until(() -> workers.stream().noneMatch(ProcessHandle::isAlive));
     }
 
@@ -110,7 +115,8 @@ class ProxiesIT {
 
     private Process startHaproxy(EnsembleLayout layout) throws IOException {
         String address = freeAddress();
-        Files.writeString(folder.resolve("haproxy.cfg"), "global\n maxconn 100\n" + block("haproxy", 0, address, layout));
+        Files.writeString(
+                folder.resolve("haproxy.cfg"), "global\n maxconn 100\n" + block("haproxy", 0, address, layout));
         return start(address, "haproxy", "-W", "-db", "-f", "haproxy.cfg");
     }
 
