@@ -136,16 +136,20 @@ interface WatchTck extends Rules {
         endpoint().login("ann", "secret");
         long before = endpoint().ask(Asks.znode(at("a"), "")).getWriteZxid();
         AddWatchRequest.Builder watch = Asks.watch(top(), WatchMode.WATCH_MODE_PERSISTENT_RECURSIVE)
-                .setFilter(WatchFilter.newBuilder().setWithData(true));
+                .setFilter(WatchFilter.newBuilder().setWithStat(true));
+        AddWatchRequest.Builder ofCache =
+                watch.clone().setFilter(WatchFilter.newBuilder().setWithData(true));
         Watching now = eve.watch(watch.clone());
+        Watching cache = another().watch(ofCache.clone());
         Acl annOnly = Asks.acl(Asks.everything("digest", "ann:" + Asks.digest("ann:secret")));
         endpoint().ask(Request.newBuilder().setCreate(Asks.creation(at("n"), "").setAcl(annOnly)));
         endpoint().ask(Asks.set(at("n"), "secret"));
         endpoint().ask(Asks.setAcl(at("n"), Asks.acl(Asks.everything("world", "anyone"))));
         long last = endpoint().ask(Asks.set(at("n"), "open")).getWriteZxid();
         Watching later = eve.watch(watch.clone().setFromZxid(before));
-        Watching anns = endpoint().watch(watch.clone().setFromZxid(before));
+        Watching anns = endpoint().watch(ofCache.clone().setFromZxid(before));
 
+        assertThat(text(cache.upTo(last))).containsExactly("EVENT_TYPE_RESYNC " + top(), "DATA_CHANGED " + at("n"));
         assertThat(text(now.upTo(last))).containsExactly("DATA_CHANGED " + at("n"));
         assertThat(later.upTo(last)).isEqualTo(now.upTo(last));
         assertThat(text(anns.upTo(last)))

@@ -122,7 +122,8 @@ final class Heartbeats {
      */
     boolean checkSilence(long nowNanos, boolean isUploading) {
         boolean wasBefore = wasSilent;
-        wasSilent = nanosToSilence(nowNanos) <= 0 && (!isUploading || nowNanos - receivedNanos >= lease.timeoutNanos() / 2);
+        wasSilent =
+                nanosToSilence(nowNanos) <= 0 && (!isUploading || nowNanos - receivedNanos >= lease.timeoutNanos() / 2);
         return wasBefore && wasSilent;
     }
 

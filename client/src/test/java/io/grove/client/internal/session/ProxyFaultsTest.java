@@ -127,7 +127,7 @@ class ProxyFaultsTest {
     @Test
     void controlFramesKeepTheStreamDuringAnUploadWhileTheLeaseLasts() {
         test.dialer.mute.add(test.dialer.last().member);
-        write(100_000);
+        var unused = write(100_000);
 
         trickle(13, TIMEOUT_MS);
         assertThat(streams).hasSize(1);
@@ -139,7 +139,9 @@ class ProxyFaultsTest {
     @Test
     void unreadBytesDoNotSuppressTheProbeThatExtendsTheLease() {
         test.holdCallbacks = true;
-        IntStream.range(0, 50).forEach(i -> write(1));
+        for (int i = 0; i < 50; i++) {
+            var unused = write(1);
+        }
 
         trickle(1_000, 2 * TIMEOUT_MS);
 
@@ -152,7 +154,7 @@ class ProxyFaultsTest {
         FakeDialer.Stream first = test.dialer.last();
         first.arrived.clear();
         test.ensemble.hold();
-        write(100_000);
+        var unused = write(100_000);
         test.loop.advance(10);
         assertThat(first.arrived).extracting(ConnectRequest::hasHeartbeat).containsExactly(true, false);
         test.dialer.mute.add(first.member);

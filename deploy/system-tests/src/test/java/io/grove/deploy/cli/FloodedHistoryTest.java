@@ -41,16 +41,7 @@ class FloodedHistoryTest {
             String address = "127.0.0.1:" + ensemble.clientPort("m1");
             Commands admin = Commands.at(address).with("--auth=digest:super:admin");
             Commands owner = Commands.at(address).with("--auth=digest:shipping:secret");
-            admin.ok("acl", "set", "/zookeeper", "auth::a");
-            for (String name : List.of("billing", "shipping")) {
-                byte[] hash = MessageDigest.getInstance("SHA-1").digest((name + ":secret").getBytes(ISO_8859_1));
-                admin.ok(
-                        "tenant",
-                        "add",
-                        name,
-                        "--owner",
-                        "digest:" + name + ":" + Base64.getEncoder().encodeToString(hash));
-            }
+            addTenants(admin);
             owner.ok("create", "/shipping/rates", "old");
             TestSnapshots.take(ensemble.server("m1"));
 
@@ -95,6 +86,15 @@ class FloodedHistoryTest {
             assertThat(restored.err()).containsOnlyOnce("are unknown, and may repeat");
             assertThat(owner.ok("get", "/shipping/routes")).contains("precious");
             assertThat(owner.ok("get", "/shipping/rates")).contains("old");
+        }
+    }
+
+    private static void addTenants(Commands admin) throws Exception {
+        admin.ok("acl", "set", "/zookeeper", "auth::a");
+        for (String name : List.of("billing", "shipping")) {
+            byte[] hash = MessageDigest.getInstance("SHA-1").digest((name + ":secret").getBytes(ISO_8859_1));
+            String identity = "digest:" + name + ":" + Base64.getEncoder().encodeToString(hash);
+            admin.ok("tenant", "add", name, "--owner", identity);
         }
     }
 
