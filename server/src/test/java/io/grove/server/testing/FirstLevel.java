@@ -20,6 +20,8 @@ public final class FirstLevel {
     /** A member whose log begins behind a snapshot of that level. */
     public static TestEnsemble start(Path folder, String... flags) throws ServerStartException, IOException {
         TestEnsemble ensemble = TestEnsemble.start(folder, 1, flags);
+        await().atMost(TestEnsemble.LONG)
+                .until(() -> ensemble.status("m1").getHeader().getZxid() > 0);
         GetStatusResponse status = ensemble.status("m1");
         ensemble.stopMember("m1");
         Path snapshots = SnapshotFiles.entries(ensemble.folder("m1").resolve("raft"), "")
