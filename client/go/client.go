@@ -275,7 +275,7 @@ func (c *Client) Watch(ctx context.Context, path string, options ...WatchOption)
 	if !isSignaled(w.ended) {
 		return w, nil
 	}
-	for range w.changes { // Nobody else will read them.
+	for range w.changes { // The caller never gets this channel.
 	}
 	return nil, w.err
 }

@@ -170,7 +170,7 @@ func TestWatchDeliversUnreadChangesBeforeItsError(t *testing.T) {
 	ctx := begin(t)
 	client := open(ctx, t, ensemble.Servers)
 	watch := must(client.Watch(ctx, "/last-changes", grove.Recursive()))(t)
-	must(client.Watch(ctx, "/last-changes"))(t) // Close must not wait for a watch that nobody reads.
+	must(client.Watch(ctx, "/last-changes"))(t) // Close must not wait for an unread watch.
 	must(client.Create(ctx, "/last-changes/a/b", nil, grove.PersistentParents))(t)
 	ensemble.Expire(t, client)
 	<-client.Done()

@@ -52,7 +52,7 @@ class Link(AbstractContextManager["Link"]):
 
 
 class Holder:
-    """A task that holds a lock in `async with` until it is told to release it."""
+    """A task that holds a lock in `async with` until `release` is set."""
 
     def __init__(self, lock: grove.Lock) -> None:
         self.held: asyncio.Future[grove.Held] = asyncio.get_running_loop().create_future()
