@@ -174,7 +174,10 @@ public final class Credentials {
                 isReached,
                 root -> isReached.test(root)
                         ? proof
-                        : Proof.failed(FeatureLevel.notReached(what, FeatureLevel.ACCESS)));
+                        : Proof.refused(Refusal.belowLevel(
+                                root.zxid(),
+                                RefusalReason.AUTH_FAILED,
+                                FeatureLevel.notReached(what, FeatureLevel.ACCESS))));
     }
 
     /** This member may only be behind, and AUTH_FAILED ends a client for good: a refusal waits for the leader. */

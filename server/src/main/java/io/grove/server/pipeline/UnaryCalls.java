@@ -233,15 +233,11 @@ final class UnaryCalls {
         return afterCheck(
                 ordinary(client, change.encodedBytesMax()),
                 timeoutMs,
-                root -> root.featureLevel() >= level ? null : belowLevel(root, what, level),
+                root -> root.featureLevel() >= level
+                        ? null
+                        : Reply.Refusal.belowLevel(
+                                root.zxid(), RefusalReason.UPGRADE_NOT_FINISHED, FeatureLevel.notReached(what, level)),
                 () -> propose(writes.internal(), client, change, timeoutMs, Reply::of));
-    }
-
-    /** A new ensemble raises its level with its first command, so until then the caller only has to retry. */
-    private static Reply.Refusal belowLevel(MachineState root, String what, int level) {
-        return root.zxid() == 0
-                ? Reply.Refusal.of(RefusalReason.NO_LEADER, "the ensemble is still starting")
-                : Reply.Refusal.of(RefusalReason.UPGRADE_NOT_FINISHED, FeatureLevel.notReached(what, level));
     }
 
     private static Reply closed(Applied applied) {

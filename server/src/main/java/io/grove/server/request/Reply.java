@@ -261,6 +261,11 @@ public sealed interface Reply {
             return new Refusal(reason, message, Map.of(), -1);
         }
 
+        /** A new ensemble raises its feature level with its first command, so until then callers only retry. */
+        public static Refusal belowLevel(long zxid, RefusalReason reason, String message) {
+            return zxid == 0 ? of(RefusalReason.NO_LEADER, "the ensemble is still starting") : of(reason, message);
+        }
+
         /** A malformed request. */
         public static Refusal badArguments(String message) {
             return of(RefusalReason.BAD_ARGUMENTS, message);
