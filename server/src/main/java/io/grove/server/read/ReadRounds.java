@@ -7,8 +7,10 @@ import io.grove.server.state.LocalState;
 import io.grove.server.time.Defects;
 import io.grove.server.time.FollowUp;
 import io.grove.server.time.Scheduler;
+import io.grove.server.time.Ticker;
 import io.grove.server.write.BarrierGate;
 import io.grove.server.write.Forwarder;
+import io.grove.server.write.PipelineDepth;
 import io.grove.server.write.ReadAnswer;
 import io.grove.server.write.ReadQuestion;
 import io.grove.server.write.WritePath;
@@ -16,14 +18,16 @@ import io.grove.tree.SessionId;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Makes reads linearizable without a write. In a round this member asks the leader ({@link ReadPoints}) for a zxid that
- * includes all committed writes, and the leader answers when a majority has confirmed it. One round is under way at a
- * time, for the reads that arrived before it began; later reads gather for the next.
+ * includes all committed writes, and the leader answers when a majority has confirmed it. A round serves the reads that
+ * arrived before it began. Rounds overlap up to their {@link PipelineDepth}; later reads gather for the next.
  *
  * <p>A round ends only with an answer. Its question is repeated after a loss, for a new leader, and at each tick while
  * it is overdue. Leaders of earlier versions ignore the question. So a round also sends a barrier while its leader has
@@ -44,11 +48,13 @@ public final class ReadRounds {
     private final BarrierGate barriers;
     private final ReadPoints points;
     private final Scheduler scheduler;
+    private final Ticker ticker;
+    private final PipelineDepth depth = new PipelineDepth();
 
     private Set<Waiter> gathering = new LinkedHashSet<>();
     private long lastNumber;
     private boolean isBeginDue;
-    private volatile @Nullable Round underWay;
+    private final Map<Long, Round> underWay = new ConcurrentHashMap<>();
 
     /** The member that has answered last since the last change of the leader. */
     private volatile @Nullable MemberId answering;
@@ -69,14 +75,18 @@ public final class ReadRounds {
     /** The reads that share a question. */
     private static final class Round {
         final long number;
+        final long startNanos;
+        final boolean isAlone;
         final Set<Waiter> waiters;
         final List<Waiter> reads;
         boolean isOverdue;
         boolean hasBarrier;
         volatile boolean isBeingAsked;
 
-        Round(long number, Set<Waiter> waiters) {
+        Round(long number, long startNanos, boolean isAlone, Set<Waiter> waiters) {
             this.number = number;
+            this.startNanos = startNanos;
+            this.isAlone = isAlone;
             this.waiters = waiters;
             this.reads = List.copyOf(waiters);
         }
@@ -92,13 +102,14 @@ public final class ReadRounds {
         }
     }
 
-    public ReadRounds(LocalState state, WritePath writes, ReadPoints points, Scheduler scheduler) {
+    public ReadRounds(LocalState state, WritePath writes, ReadPoints points, Scheduler scheduler, Ticker ticker) {
         this.state = state;
         this.forwarder = writes.forwarder();
         this.barriers = writes.barriers();
         this.points = points;
         this.scheduler = scheduler;
-        writes.lanes().onLoss(() -> askLater(underWay));
+        this.ticker = ticker;
+        writes.lanes().onLoss(() -> underWay.values().forEach(this::askLater));
     }
 
     public ReadPoints points() {
@@ -114,7 +125,7 @@ public final class ReadRounds {
         Waiter waiter = new Waiter(reader, then, gathering);
         gathering.add(waiter);
         // The reads of one message share a round, because the thread begins it when it has submitted them all.
-        if (underWay == null && !isBeginDue) {
+        if (hasRoom() && !isBeginDue) {
             isBeginDue = true;
             if (!FollowUp.offer(this::begin)) {
                 scheduler.schedule(this::begin, 0);
@@ -135,14 +146,18 @@ public final class ReadRounds {
         }
     }
 
+    private boolean hasRoom() {
+        return underWay.size() < Math.max(1, depth.get());
+    }
+
     private @Nullable Round takeGathered() {
         isBeginDue = false;
-        if (underWay != null || gathering.isEmpty()) {
+        if (!hasRoom() || gathering.isEmpty()) {
             return null;
         }
-        Round round = new Round(++lastNumber, gathering);
+        Round round = new Round(++lastNumber, ticker.nanos(), underWay.isEmpty(), gathering);
         gathering = new LinkedHashSet<>();
-        underWay = round;
+        underWay.put(round.number, round);
         return round;
     }
 
@@ -165,7 +180,7 @@ public final class ReadRounds {
     private void sendBarrier(Round round) {
         scheduler.schedule(
                 () -> state.locked(() -> {
-                    if (round == underWay && !round.hasBarrier) {
+                    if (underWay.containsKey(round.number) && !round.hasBarrier) {
                         round.hasBarrier = true;
                         barriers.await(root -> askLater(end(round, root.zxid())));
                     }
@@ -180,8 +195,8 @@ public final class ReadRounds {
     }
 
     private void take(ReadAnswer answer) {
-        Round round = underWay;
-        if (round == null || round.number != answer.round()) {
+        Round round = underWay.get(answer.round());
+        if (round == null) {
             return;
         }
         if (answer.zxid().isEmpty()) {
@@ -210,13 +225,14 @@ public final class ReadRounds {
 
     /** Lets the reads of a round continue, unless it has ended before; returns the next round, if one begins. */
     private @Nullable Round end(Round round, long zxid) {
-        if (round != underWay) {
+        if (!underWay.containsKey(round.number)) {
             return null;
         }
         List<Waiter> waiters = List.copyOf(round.waiters);
         round.waiters.clear();
         waiters.forEach(waiter -> waiter.then.accept(zxid));
-        underWay = null;
+        underWay.remove(round.number);
+        depth.record(ticker.nanos() - round.startNanos, round.isAlone);
         return takeGathered();
     }
 
@@ -243,8 +259,7 @@ public final class ReadRounds {
 
     /** Repeats a question that has waited for a whole tick: the last resort, if no loss was reported. */
     public void tick() {
-        Round round = underWay;
-        if (round != null) {
+        for (Round round : underWay.values()) {
             if (round.isOverdue) {
                 askLater(round);
             }

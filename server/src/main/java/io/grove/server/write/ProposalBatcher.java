@@ -7,6 +7,7 @@ import io.grove.server.time.FollowUp;
 import io.grove.server.time.LogClock;
 import io.grove.server.time.ScheduledTask;
 import io.grove.server.time.Scheduler;
+import io.grove.server.time.Ticker;
 import io.grove.server.write.ProposalQueue.Queued;
 import io.grove.tree.SessionId;
 import java.util.Arrays;
@@ -29,7 +30,8 @@ import org.slf4j.LoggerFactory;
  * load, and all busy clients share the cost of an entry, which hardly depends on its size, while a client that is
  * alone does not wait. Tenants and sessions take turns ({@link ProposalQueue}), so that one with continuous writes does
  * not delay the others. These include the sessions of the members, which open and attach client sessions.
- * While commands come in pairs, the first waits a moment for the second ({@link Pairing}).
+ * While commands come in pairs, the first waits a moment for the second ({@link Pairing}). If members are far apart or
+ * disks are slow, commands wait only when the {@link PipelineDepth} is used up.
  *
  * <p>The order of the log is the order of the calls to {@link ReplicatedLog#propose}, so one thread at a time makes
  * them: the executor's, or for a small entry in an idle log the thread that has brought it ({@link FollowUp}). An entry
@@ -39,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * <p>Thread-safe; its lock is a leaf.
  */
 public final class ProposalBatcher {
-    /** A few large commands fill a batch, and this number of such batches does not overload the log. */
+    /** A few large commands fill a batch, and this many beyond the depth do not overload the log. */
     private static final int BATCHES_IN_FLIGHT_MAX = 8;
 
     /** With more full batches in the log, where all commands are equal, the turns of the queue would have no effect. */
@@ -67,6 +69,7 @@ public final class ProposalBatcher {
     public record Limits(int commandsMax, int queueMax, long bytesMax) {}
 
     private final LogClock clock;
+    private final Ticker ticker;
     private final StateGate gate;
     private final Executor executor;
     private final @Nullable Scheduler scheduler;
@@ -82,11 +85,15 @@ public final class ProposalBatcher {
     /** Number of times it stepped down: earlier entries in flight no longer count. */
     private int reigns;
 
+    private final PipelineDepth depth = new PipelineDepth();
     private final Pairing pairing = new Pairing();
     /** The wait of the only command in the queue for a second one. */
     private @Nullable Wait wait;
     /** Whether the last command found the log idle, and neither another nor its own end has come since. */
     private boolean isAlone;
+
+    /** An entry in flight. */
+    private record Proposal(List<Queued> group, int reign, long startNanos, boolean isAlone) {}
 
     /** Ends a wait, unless it is over. */
     private final class Wait implements Runnable {
@@ -117,8 +124,9 @@ public final class ProposalBatcher {
      * @param scheduler ends the wait of a command for a second one; null if none may wait
      */
     public ProposalBatcher(
-            LogClock clock, StateGate gate, Executor executor, @Nullable Scheduler scheduler, Limits limits) {
+            LogClock clock, Ticker ticker, StateGate gate, Executor executor, @Nullable Scheduler scheduler, Limits limits) {
         this.clock = clock;
+        this.ticker = ticker;
         this.gate = gate;
         this.scheduler = scheduler;
         this.executor = executor;
@@ -197,7 +205,7 @@ public final class ProposalBatcher {
         }
         isAlone = arriving == 1 && queue.isEmpty() && commandsInFlight == 0;
         endWait();
-        if (isAlone && scheduler != null && commandsMax > 1 && pairing.isWorthWaiting()) {
+        if (isAlone && scheduler != null && commandsMax > 1 && depth.get() < 2 && pairing.isWorthWaiting()) {
             Wait begun = new Wait();
             begun.timer = scheduler.schedule(begun, Pairing.WAIT_MS);
             wait = begun;
@@ -220,8 +228,8 @@ public final class ProposalBatcher {
     private boolean isDue() {
         return !queue.isEmpty()
                 && wait == null
-                && queue.size() >= Math.min(commandsInFlight, commandsMax)
-                && inFlight < BATCHES_IN_FLIGHT_MAX
+                && (inFlight < depth.get() || queue.size() >= Math.min(commandsInFlight, commandsMax))
+                && inFlight < depth.get() + BATCHES_IN_FLIGHT_MAX
                 && bytesInFlight < bytesInFlightMax
                 && commandsInFlight < FULL_BATCHES_IN_FLIGHT_MAX * commandsMax;
     }
@@ -256,21 +264,20 @@ public final class ProposalBatcher {
 
     private void proposeNext(boolean onlyIfSmall) {
         ReplicatedLog target;
-        List<Queued> group;
-        int reign;
+        Proposal proposal;
         synchronized (this) {
             target = log;
             if (target == null || !isDue() || (onlyIfSmall && !isSmall())) {
                 return;
             }
-            group = queue.take(
+            List<Queued> group = queue.take(
                     commandsMax, Math.min(GROUP_BYTES_MAX, Math.min(target.batchBytesMax(), bytesInFlightMax / 2)));
+            proposal = new Proposal(group, reigns, ticker.nanos(), inFlight == 0);
             bytesInFlight += bytes(group);
             inFlight++;
             commandsInFlight += group.size();
-            reign = reigns;
         }
-        propose(target, group, reign);
+        propose(target, proposal);
     }
 
     private static long bytes(List<Queued> group) {
@@ -281,12 +288,13 @@ public final class ProposalBatcher {
         return bytes;
     }
 
-    private void propose(ReplicatedLog target, List<Queued> group, int reign) {
+    private void propose(ReplicatedLog target, Proposal proposal) {
+        List<Queued> group = proposal.group();
         CommandEnvelope[] envelopes = new CommandEnvelope[group.size()];
         Arrays.setAll(envelopes, i -> group.get(i).envelope());
         Batch batch = new Batch(clock.nowMs(), List.of(envelopes));
         CompletableFuture<Void> unused =
-                proposed(target, batch).whenComplete((done, failure) -> completed(group, reign, failure));
+                proposed(target, batch).whenComplete((done, failure) -> completed(proposal, failure));
     }
 
     /**
@@ -303,10 +311,14 @@ public final class ProposalBatcher {
     }
 
     /** May be called by a thread that holds the log's own locks, so it only counts, and passes the rest on. */
-    private void completed(List<Queued> group, int reign, @Nullable Throwable failure) {
+    private void completed(Proposal proposal, @Nullable Throwable failure) {
+        List<Queued> group = proposal.group();
         boolean schedule;
         synchronized (this) {
-            if (reign == reigns) {
+            if (failure == null) {
+                depth.record(ticker.nanos() - proposal.startNanos(), proposal.isAlone());
+            }
+            if (proposal.reign() == reigns) {
                 inFlight--;
                 commandsInFlight -= group.size();
                 bytesInFlight -= bytes(group);

@@ -48,6 +48,7 @@ public final class WritePath {
         BootstrapPolicy bootstrap = new BootstrapPolicy(config.get(Settings.BOOTSTRAP_CLOSED_PATH));
         batcher = new ProposalBatcher(
                 clock,
+                ports.ticker(),
                 new StateGate(state::current, writeLimits.stateLimit(), bootstrap),
                 ports.batcher(),
                 ports.scheduler(),

@@ -35,6 +35,7 @@ class ProposalBatcherTest {
     private final HeldLog log = new HeldLog();
     private final ProposalBatcher batcher = new ProposalBatcher(
             new LogClock(time),
+            time,
             new StateGate(() -> MachineState.EMPTY, new StateLimit(Long.MAX_VALUE), new BootstrapPolicy("")),
             time,
             time,

@@ -108,6 +108,7 @@ class SessionLaneTest {
         };
         ProposalBatcher batcher = new ProposalBatcher(
                 new LogClock(time),
+                time,
                 new StateGate(() -> MachineState.EMPTY, new StateLimit(Long.MAX_VALUE), new BootstrapPolicy("")),
                 time,
                 null,
