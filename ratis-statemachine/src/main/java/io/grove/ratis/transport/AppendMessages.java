@@ -1,35 +1,46 @@
 package io.grove.ratis.transport;
 
+import io.grove.ratis.transport.AppendWindow.Sent;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongBinaryOperator;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes the requests that bring entries to one follower, and enters its answers into the leader's state. */
+/**
+ * Builds the append requests for one follower, and enters its replies into the leader's state. Ratis's next index moves
+ * only with replies, so Ratis never sees the pipeline. Thread-safe.
+ */
 final class AppendMessages {
-    private static final int ENTRIES_BYTES_MAX = 15 << 20;
+    /** Several requests fit into the window, so the follower syncs one while the next is on its way. */
+    private static final long REQUEST_BYTES_MAX = AppendWindow.BYTES_MAX / 8;
 
     private static final Logger LOG = LoggerFactory.getLogger(AppendMessages.class);
 
     private final LogAppender appender;
+    private final FollowerInfo follower;
     private final LongBinaryOperator nextAfterInconsistency;
     private final AtomicLong callId = new AtomicLong();
 
-    /** The last commit index that was sent to the follower, as far as the follower could apply it. */
-    private volatile long announcedIndex = RaftLog.INVALID_LOG_INDEX;
+    /** The highest commit index that was sent on this connection, unless the follower could not apply it. */
+    private final AtomicLong announcedIndex = new AtomicLong(RaftLog.INVALID_LOG_INDEX);
 
     /** With Ratis's rule for the next index, given the first one of a refused request and the one of its answer. */
     AppendMessages(LogAppender appender, LongBinaryOperator nextAfterInconsistency) {
         this.appender = appender;
+        this.follower = appender.getFollower();
         this.nextAfterInconsistency = nextAfterInconsistency;
     }
 
@@ -38,12 +49,46 @@ final class AppendMessages {
     }
 
     long announcedIndex() {
-        return announcedIndex;
+        return announcedIndex.get();
+    }
+
+    void announced(long commitIndex) {
+        announcedIndex.accumulateAndGet(commitIndex, Math::max);
     }
 
     /** What was sent may not have arrived. */
     void forgetAnnounced() {
-        announcedIndex = RaftLog.INVALID_LOG_INDEX;
+        announcedIndex.set(RaftLog.INVALID_LOG_INDEX);
+    }
+
+    /** A request with entries from this index on; null if the log no longer has them. */
+    @Nullable AppendEntriesRequestProto entries(long firstIndex) throws RaftLogIOException {
+        TermIndex previous = appender.getPrevious(firstIndex);
+        if (previous == null
+                && firstIndex > RaftLog.LEAST_VALID_LOG_INDEX
+                && firstIndex != follower.getSnapshotIndex() + 1) {
+            return null;
+        }
+        RaftLog log = appender.getRaftLog();
+        List<LogEntryProto> entries = new ArrayList<>();
+        long bytes = 0;
+        for (long index = firstIndex, end = log.getNextIndex(); index < end; index++) {
+            LogEntryProto entry = log.get(index);
+            if (entry == null) {
+                break;
+            }
+            bytes += entry.getSerializedSize() + ApplyBacklog.ENTRY_BYTES;
+            if (bytes > REQUEST_BYTES_MAX && !entries.isEmpty()) {
+                break;
+            }
+            entries.add(entry);
+        }
+        return entries.isEmpty() ? null : request(entries, previous);
+    }
+
+    /** A request without entries. It has a commit index only if it names the previous entry. */
+    AppendEntriesRequestProto heartbeat(@Nullable TermIndex previous) {
+        return request(List.of(), previous);
     }
 
     /**
@@ -51,12 +96,9 @@ final class AppendMessages {
      * first entry as committed without saying which entry that is, and the follower would commit an entry of another
      * leader.
      */
-    @Nullable AppendEntriesRequestProto newRequest(boolean isHeartbeat) throws RaftLogIOException {
-        AppendEntriesRequestProto request = appender.newAppendEntriesRequest(callId.getAndIncrement(), isHeartbeat);
-        if (request == null) {
-            return null;
-        }
-        request = shortened(request);
+    private AppendEntriesRequestProto request(List<LogEntryProto> entries, @Nullable TermIndex previous) {
+        AppendEntriesRequestProto request = appender.getLeaderState()
+                .newAppendEntriesRequestProto(follower, entries, previous, callId.getAndIncrement());
         RaftRpcRequestProto head = Admissions.addressed(appender.getServer(), request.getServerRequest());
         long commit = Math.min(request.getLeaderCommit(), proven(request));
         return head.getUnknownFields().asMap().isEmpty() && commit == request.getLeaderCommit()
@@ -65,21 +107,6 @@ final class AppendMessages {
                         .setServerRequest(head)
                         .setLeaderCommit(commit)
                         .build();
-    }
-
-    /** Leaves the entries to the next request that a member with default settings could not receive together. */
-    static AppendEntriesRequestProto shortened(AppendEntriesRequestProto request) {
-        long bytes = 0;
-        for (int i = 0; i < request.getEntriesCount(); i++) {
-            bytes += request.getEntries(i).getSerializedSize();
-            if (bytes > ENTRIES_BYTES_MAX && i > 0) {
-                return request.toBuilder()
-                        .clearEntries()
-                        .addAllEntries(request.getEntriesList().subList(0, i))
-                        .build();
-            }
-        }
-        return request;
     }
 
     /** A follower applies the commit index only up to the last entry that the request proves it has. */
@@ -91,42 +118,49 @@ final class AppendMessages {
         return request.hasPreviousLog() ? request.getPreviousLog().getIndex() : RaftLog.INVALID_LOG_INDEX;
     }
 
-    void announced(AppendEntriesRequestProto request) {
-        announcedIndex = Math.max(announcedIndex, request.getLeaderCommit());
-    }
-
-    void answered(AppendEntriesRequestProto request, AppendEntriesReplyProto reply) throws IOException {
-        FollowerInfo follower = appender.getFollower();
-        int count = request.getEntriesCount();
+    void answered(Sent sent, AppendEntriesReplyProto reply) throws IOException {
         switch (reply.getResult()) {
-            case SUCCESS -> {
-                announced(request);
-                // Not through the leader's state, which would compute majorities for requests that Grove never makes.
-                follower.updateCommitIndex(reply.getFollowerCommit());
-                if (count > 0) {
-                    follower.updateNextIndex(reply.getMatchIndex() + 1);
-                    matches(reply.getMatchIndex());
-                }
-            }
+            case SUCCESS -> accepted(sent, reply);
             case NOT_LEADER -> throw newerTerm(reply.getTerm());
-            case INCONSISTENCY -> {
-                long first = count > 0 ? request.getEntries(0).getIndex() : RaftLog.INVALID_LOG_INDEX;
-                // A joining member empties its log when it restarts. Ratis would notice that only at the next write.
-                boolean isIdleListener =
-                        count == 0 && !Candidacy.isVoter(appender.getServer().getRaftConf(), appender.getFollowerId());
-                long next = reply.getNextIndex();
-                follower.setNextIndex(isIdleListener ? next : nextAfterInconsistency.applyAsLong(first, next));
-                // The answer to entries that the follower has committed since may have been lost.
-                matches(reply.getFollowerCommit());
-            }
+            case INCONSISTENCY -> rejected(sent, reply);
             case UNRECOGNIZED -> LOG.warn("event=unknown_answer peer={}", appender.getFollowerId());
         }
         appender.getLeaderState().onAppendEntriesReply(appender, reply);
     }
 
+    private void accepted(Sent sent, AppendEntriesReplyProto reply) {
+        // Not through the leader's state, which would compute majorities for requests that Grove never makes.
+        follower.updateCommitIndex(reply.getFollowerCommit());
+        if (sent.hasEntries()) {
+            // A follower ignores a commit index beyond what it has synced, so that one is sent again.
+            long applicable = Math.max(follower.getMatchIndex(), reply.getFollowerCommit());
+            announcedIndex.accumulateAndGet(applicable, Math::min);
+            follower.updateNextIndex(reply.getMatchIndex() + 1);
+            matches(reply.getMatchIndex());
+        }
+    }
+
+    private void rejected(Sent sent, AppendEntriesReplyProto reply) {
+        long next = reply.getNextIndex();
+        if (sent.hasEntries() && next > sent.firstIndex()) {
+            // The follower has committed these entries, and its earlier reply was lost.
+            matches(next - 1);
+        } else if (next == sent.firstIndex() - 1) {
+            // A former leader may have a whole pipeline of conflicting entries. Ratis steps back one per round trip.
+            long earliest = Math.max(reply.getFollowerCommit(), appender.getRaftLog().getStartIndex()) + 1;
+            next = Math.min(next, Math.max(earliest, next - AppendWindow.REQUESTS_MAX));
+        }
+        // A joining member empties its log when it restarts. Ratis would notice that only at the next write.
+        boolean isIdleListener =
+                !sent.hasEntries() && !Candidacy.isVoter(appender.getServer().getRaftConf(), follower.getId());
+        follower.setNextIndex(isIdleListener ? next : nextAfterInconsistency.applyAsLong(sent.firstIndex(), next));
+        matches(reply.getFollowerCommit());
+        forgetAnnounced();
+    }
+
     private void matches(long index) {
-        if (appender.getFollower().updateMatchIndex(index)) {
-            appender.getLeaderState().onFollowerSuccessAppendEntries(appender.getFollower());
+        if (follower.updateMatchIndex(index)) {
+            appender.getLeaderState().onFollowerSuccessAppendEntries(follower);
         }
     }
 
@@ -135,7 +169,7 @@ final class AppendMessages {
      * it and waits for the follower's thread.
      */
     IOException newerTerm(long term) {
-        appender.getLeaderState().onFollowerTerm(appender.getFollower(), term);
+        appender.getLeaderState().onFollowerTerm(follower, term);
         return new IOException("it is in term " + term);
     }
 }

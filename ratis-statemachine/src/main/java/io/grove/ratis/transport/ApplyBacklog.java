@@ -11,14 +11,14 @@ import org.apache.ratis.server.RaftServer;
 
 /**
  * Limits the entries that a follower has received and not applied. Ratis keeps them all in the heap, and a leader sends
- * them faster than they are applied, also while a snapshot is being loaded. The leader sends nothing but heartbeats
- * until it has an answer, so the answer waits. Thread-safe.
+ * them faster than they are applied, also while a snapshot is being loaded. The leader stops when its {@link
+ * AppendWindow} is full, so the answers wait. Thread-safe.
  */
 final class ApplyBacklog {
     private static final long BYTES_MAX = 8 << 20;
 
     /** What Ratis holds for an entry, beside its commands. */
-    private static final long ENTRY_BYTES = 500;
+    static final long ENTRY_BYTES = 500;
 
     private static final Executor SOON = CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS, Runnable::run);
 
@@ -41,9 +41,14 @@ final class ApplyBacklog {
         return answer;
     }
 
+    /** The heap that a follower needs for a request until it has applied the entries. */
+    static long heapBytes(AppendEntriesRequestProto request) {
+        return request.getSerializedSize() + ENTRY_BYTES * request.getEntriesCount();
+    }
+
     private synchronized void add(AppendEntriesRequestProto request) {
         int count = request.getEntriesCount();
-        long size = request.getSerializedSize() + ENTRY_BYTES * count;
+        long size = heapBytes(request);
         waiting.addLast(new Received(request.getEntries(count - 1).getIndex(), size));
         bytes += size;
     }

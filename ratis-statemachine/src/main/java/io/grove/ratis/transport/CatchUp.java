@@ -1,16 +1,25 @@
 package io.grove.ratis.transport;
 
 import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
 import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.statemachine.StateMachine;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Brings a follower that is far behind up to date by a snapshot, and keeps the log after that until the follower has
  * it. Used by the follower's thread, except for {@link #isNearEnd}.
  */
 final class CatchUp {
+    private static final Logger LOG = LoggerFactory.getLogger(CatchUp.class);
+
     /** Largest number of entries that any thread may send. */
     private static final int SENT_AT_ONCE_MAX = 8;
 
@@ -18,35 +27,55 @@ final class CatchUp {
     private final SocketTransport transport;
     private final Majority majority;
     private final @Nullable SnapshotPartner partner;
-    private final UnreadableLog unreadable;
+    private final LongSupplier nextIndex;
     private boolean isLogKept;
+    private long unreadableIndex = RaftLog.INVALID_LOG_INDEX;
 
-    CatchUp(LogAppender appender, SocketTransport transport, Majority majority) {
+    /** With a source for the first index that was not sent yet. */
+    CatchUp(LogAppender appender, SocketTransport transport, Majority majority, LongSupplier nextIndex) {
         this.appender = appender;
         this.transport = transport;
         this.majority = majority;
         this.partner = appender.getServer().getStateMachine() instanceof SnapshotPartner own ? own : null;
-        this.unreadable = new UnreadableLog(appender);
+        this.nextIndex = nextIndex;
     }
 
     /** Whether the entries that the follower needs are in memory. Older ones may have to be read from the disk. */
     boolean isNearEnd() {
-        return appender.getRaftLog().getNextIndex() - appender.getFollower().getNextIndex() <= SENT_AT_ONCE_MAX;
+        return appender.getRaftLog().getNextIndex() - nextIndex.getAsLong() <= SENT_AT_ONCE_MAX;
     }
 
-    @Nullable SnapshotInfo neededSnapshot() throws IOException {
-        SnapshotInfo snapshot = appender.shouldInstallSnapshot();
-        return snapshot != null || isNearEnd() ? snapshot : unreadable.substitute();
+    /**
+     * The snapshot to send instead of entries that the leader has applied, but cannot read from its disk.
+     *
+     * @throws IOException if no snapshot has them yet
+     */
+    SnapshotInfo substituteFor(RaftLogIOException unreadable) throws IOException {
+        long next = nextIndex.getAsLong();
+        StateMachine machine = appender.getServer().getStateMachine();
+        SnapshotInfo newest = machine.getLatestSnapshot();
+        boolean isNews = next != unreadableIndex && appender.isRunning();
+        if (isNews) {
+            unreadableIndex = next;
+            LOG.warn("event=log_unreadable peer={} from={}", appender.getFollowerId(), next, unreadable);
+        }
+        if (newest != null && newest.getIndex() >= next) {
+            return newest;
+        }
+        if (isNews && machine.getStateMachineStorage() instanceof SnapshotSource source) {
+            CompletableFuture<Long> unused = source.request();
+        }
+        throw new IOException("the entries from " + next + " cannot be read", unreadable);
     }
 
     /** As {@link SnapshotTransfer#run}. */
-    boolean send(SnapshotInfo snapshot, LongFunction<IOException> newerTerm) throws IOException {
+    void send(SnapshotInfo snapshot, LongFunction<IOException> newerTerm) throws IOException {
         long index = snapshot.getTermIndex().getIndex();
         if (partner != null) {
             partner.keepLogFor(appender.getFollowerId(), index);
             isLogKept = true;
         }
-        return new SnapshotTransfer(appender, transport, majority, snapshot).run(newerTerm);
+        new SnapshotTransfer(appender, transport, majority, snapshot).run(newerTerm);
     }
 
     /** The follower has answered a request. */

@@ -1,34 +1,34 @@
 package io.grove.ratis.transport;
 
+import io.grove.ratis.transport.AppendWindow.Sent;
 import java.io.IOException;
 import java.util.Comparator;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppenderBase;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.util.CollectionUtils;
 import org.apache.ratis.util.TimeDuration;
-import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps one follower up to date. The thread that finds something to send, such as the one that has appended an entry
- * here, sends it, because a lone write would otherwise wait until another thread is awake. The follower's own thread,
- * which Ratis provides, waits for the answer, sends what has gathered meanwhile, and does everything that may take
- * longer. While the follower's disk is slow, the follower gets heartbeats on a second connection.
+ * Keeps one follower up to date, with the requests of an {@link AppendWindow} in flight. The thread that finds
+ * something to send, such as the one that has appended an entry here, sends it, because a lone write would otherwise
+ * wait until another thread is awake. The follower's own thread, which Ratis provides, reads the replies, and does
+ * everything that may take longer.
  *
  * <p>The follower receives the commit index immediately. Plain Ratis lets an idle follower wait for the next heartbeat,
  * or writes a second, forced log entry for each commit; a client of a follower gets its answer from that follower's
@@ -36,9 +36,6 @@ import org.slf4j.LoggerFactory;
  */
 final class FollowerAppender extends LogAppenderBase {
     private static final Logger LOG = LoggerFactory.getLogger(FollowerAppender.class);
-
-    /** After this time the request is sent again to a follower whose disk stalls. */
-    private static final long ANSWER_MAX_MS = 60_000;
 
     /** A member that returns is found quickly, and one that stays away costs little. */
     private static final int QUICK_RETRIES = 20;
@@ -49,9 +46,10 @@ final class FollowerAppender extends LogAppenderBase {
     private final SocketTransport transport;
     private final Majority majority;
     private final RoundBeats roundBeats;
+    private final FollowerHeartbeats heartbeats;
     private final AppendMessages messages;
     private final CatchUp catchUp;
-    private final int electionTimeoutMinMs;
+    private final AppendWindow window = new AppendWindow();
 
     /** The owner of this lock may send. Only the follower's own thread waits for it. */
     private final ReentrantLock turn = new ReentrantLock();
@@ -60,31 +58,15 @@ final class FollowerAppender extends LogAppenderBase {
 
     // Used by the follower's own thread only.
     private int failures;
-    private @Nullable PeerConnection beside;
 
-    /** The request without an answer. Until the answer arrives, only heartbeats are sent, on the second connection. */
-    private volatile @Nullable Sent due;
-
-    /** When the last request was sent that has or will have an answer. */
-    private volatile long sentNanos = Timestamp.currentTimeNanos();
-
-    /** A request and the time when it was sent. */
-    private record Sent(AppendEntriesRequestProto request, Timestamp time, long nanos) {
-        boolean hasEntries() {
-            return request.getEntriesCount() > 0;
-        }
-    }
-
-    FollowerAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower, Majority majority) {
+    FollowerAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower, TransportSettings settings) {
         super(server, state, follower);
-        this.majority = majority;
-        roundBeats = new RoundBeats(majority.rounds()::isWaiting, this::roundCalled);
+        majority = settings.majority();
         transport = (SocketTransport) getServerRpc();
+        roundBeats = new RoundBeats(majority.rounds()::isWaiting, this::roundCalled);
+        heartbeats = new FollowerHeartbeats(this, transport, majority, roundBeats);
         messages = new AppendMessages(this, this::getNextIndexForInconsistency);
-        catchUp = new CatchUp(this, transport, majority);
-        electionTimeoutMinMs = RaftServerConfigKeys.Rpc.timeoutMin(
-                        server.getRaftServer().getProperties())
-                .toIntExact(TimeUnit.MILLISECONDS);
+        catchUp = new CatchUp(this, transport, majority, this::nextIndex);
     }
 
     @Override
@@ -104,7 +86,7 @@ final class FollowerAppender extends LogAppenderBase {
     @Override
     public void notifyLogAppender() {
         EntryStream open = stream;
-        if (open != null && due == null && shouldSendAppendEntries() && !hasSentAtOnce(open)) {
+        if (open != null && isDue() && !hasSentAtOnce(open)) {
             open.wake();
         }
     }
@@ -112,9 +94,14 @@ final class FollowerAppender extends LogAppenderBase {
     /** The follower's own thread wakes in any case: now, or with the answer to a heartbeat. */
     private void roundCalled() {
         EntryStream open = stream;
-        Sent awaited = due;
-        if (open != null
-                && (awaited == null ? !(shouldSendAppendEntries() && hasSentAtOnce(open)) : awaited.hasEntries())) {
+        if (open != null && !(isDue() && hasSentAtOnce(open))) {
+            open.wake();
+        }
+    }
+
+    private void questionAsked(long spacingMs) {
+        EntryStream open = stream;
+        if (open != null && heartbeats.isSoonerThanUsual(spacingMs)) {
             open.wake();
         }
     }
@@ -126,11 +113,11 @@ final class FollowerAppender extends LogAppenderBase {
         try {
             // If the connection was closed meanwhile, the request would count as sent although it never was.
             return stream == open
-                    && due == null
                     && isRunning()
-                    && catchUp.isNearEnd()
+                    && (catchUp.isNearEnd() || !window.hasRoomForEntries())
                     && shouldInstallSnapshot() == null
-                    && hasSent(open);
+                    && hasSent(open)
+                    && !hasEntriesToSend();
         } catch (IOException | RuntimeException e) {
             // The follower's own thread notices the same error, and handles it.
             transport.disconnect(getFollowerId(), open);
@@ -140,51 +127,32 @@ final class FollowerAppender extends LogAppenderBase {
         }
     }
 
-    @Override
-    public boolean hasPendingDataRequests() {
-        Sent awaited = due;
-        return awaited != null && awaited.hasEntries();
+    private boolean isDue() {
+        return hasEntriesToSend() || commitToAnnounce() > messages.announcedIndex() || heartbeatWaitMs() <= 0;
+    }
+
+    /** The first entry that was not sent yet. */
+    private long nextIndex() {
+        long afterWindow = window.nextIndex();
+        return afterWindow == RaftLog.INVALID_LOG_INDEX ? getFollower().getNextIndex() : afterWindow;
+    }
+
+    private boolean hasEntriesToSend() {
+        return window.hasRoomForEntries() && nextIndex() < getRaftLog().getNextIndex();
+    }
+
+    /** Limited to the entries that were sent, so that notices do not pile up for a follower that reads nothing. */
+    private long commitToAnnounce() {
+        return Math.min(getRaftLog().getLastCommittedIndex(), nextIndex() - 1);
+    }
+
+    private long heartbeatWaitMs() {
+        long confirmationMs = window.hasRoomForHeartbeat() ? heartbeats.confirmationWaitMs() : Long.MAX_VALUE;
+        return Math.min(heartbeats.keepAliveWaitMs(), confirmationMs);
     }
 
     @Override
-    public long getHeartbeatWaitTimeMs() {
-        return hasCommitToAnnounce() ? 0 : beatWaitMs();
-    }
-
-    /**
-     * As in Ratis, but with the configured timeout: right after its start a member itself has a longer one. A question
-     * for the majority, or a round, may need the heartbeat earlier.
-     */
-    private long beatWaitMs() {
-        long usualMs = Math.max(
-                electionTimeoutMinMs / 2
-                        - getFollower().getLastRpcResponseTime().elapsedTimeMs(),
-                electionTimeoutMinMs / 4
-                        - getFollower().getLastHeartbeatSendTime().elapsedTimeMs());
-        Sent awaited = due;
-        long roundMs = awaited == null
-                ? roundBeats.waitMs()
-                : roundBeats.waitBesideMs(awaited.time().elapsedTimeMs());
-        return Math.min(Math.min(usualMs, roundMs), majority.beatWaitMs(sentNanos));
-    }
-
-    private void questionAsked(long spacingMs) {
-        EntryStream open = stream;
-        if (open != null && spacingMs < electionTimeoutMinMs / 2) {
-            open.wake();
-        }
-    }
-
-    private boolean hasCommitToAnnounce() {
-        long committed = getRaftLog().getLastCommittedIndex();
-        return due == null
-                && committed > messages.announcedIndex()
-                && committed > getFollower().getCommitIndex()
-                && !hasAppendEntries();
-    }
-
-    @Override
-    public void run() throws InterruptedException, IOException {
+    public void run() throws InterruptedException {
         if (isRemoved()) {
             // Ratis drops the appender, and makes another one only for a member of its list.
             getLeaderState().restart(this);
@@ -202,6 +170,7 @@ final class FollowerAppender extends LogAppenderBase {
             majority.remove(questions);
             majority.rounds().remove(getFollowerId(), roundBeats);
             disconnect();
+            heartbeats.close();
             catchUp.releaseLog();
         }
     }
@@ -216,19 +185,21 @@ final class FollowerAppender extends LogAppenderBase {
                         == null;
     }
 
-    private void proceed() throws InterruptedException, IOException {
+    private void proceed() throws InterruptedException {
         try {
             EntryStream open = connected();
-            Sent awaited = due;
-            if (awaited != null) {
-                awaitAnswer(open, awaited);
-            } else if (shouldSendAppendEntries()) {
+            if (isDue()) {
                 send(open);
-            } else {
-                open.await(getHeartbeatWaitTimeMs());
+                if (isDue()) {
+                    // Replies are read between requests, without waiting.
+                    open.wake();
+                }
             }
-        } catch (RaftLogIOException e) {
-            throw e;
+            open.await(heartbeatWaitMs());
+            for (Frame reply = open.answer(); reply != null; reply = open.answer()) {
+                answered(RaftCall.APPEND_ENTRIES.answer(reply));
+            }
+            window.requireReplies(transport.requestTimeoutMs());
         } catch (IOException e) {
             retryLater(e);
         }
@@ -262,7 +233,6 @@ final class FollowerAppender extends LogAppenderBase {
 
     /** Waits for the sending thread, because its request will not be answered. */
     private void disconnect() {
-        closeBeside();
         turn.lock();
         try {
             EntryStream open = stream;
@@ -270,111 +240,85 @@ final class FollowerAppender extends LogAppenderBase {
                 transport.disconnect(getFollowerId(), open);
             }
             stream = null;
-            due = null;
-            messages.forgetAnnounced();
+            abandonRequests();
         } finally {
             turn.unlock();
         }
+    }
+
+    private void abandonRequests() {
+        window.clear();
+        roundBeats.lost();
+        messages.forgetAnnounced();
     }
 
     private void send(EntryStream open) throws InterruptedException, IOException {
         turn.lockInterruptibly();
         try {
-            SnapshotInfo snapshot = due == null ? catchUp.neededSnapshot() : null;
-            if (snapshot != null) {
-                if (catchUp.send(snapshot, messages::newerTerm)) {
-                    failures = 0;
+            SnapshotInfo snapshot = window.hasEntries() ? null : shouldInstallSnapshot();
+            try {
+                if (snapshot == null && !hasSent(open)) {
+                    // The log was purged meanwhile: a snapshot will be available soon.
+                    QUICK_RETRY.sleep();
                 }
-            } else if (due == null && shouldSendAppendEntries() && !hasSent(open)) {
-                // The log was purged meanwhile: a snapshot will be available soon.
-                QUICK_RETRY.sleep();
+            } catch (RaftLogIOException unreadable) {
+                window.drain();
+                snapshot = window.hasEntries() ? null : catchUp.substituteFor(unreadable);
+            }
+            if (snapshot != null) {
+                // Late replies to heartbeats would describe the log before the snapshot.
+                abandonRequests();
+                catchUp.send(snapshot, messages::newerTerm);
+                failures = 0;
             }
         } finally {
             turn.unlock();
         }
     }
 
-    /** Sends entries, a heartbeat or the commit index; returns false if the log no longer has the needed entries. */
+    /** Sends what is due; returns false if the log no longer has the needed entries. */
     private boolean hasSent(EntryStream open) throws IOException {
-        boolean isBeatDue = beatWaitMs() <= 0;
-        AppendEntriesRequestProto request = messages.newRequest(false);
-        if (request == null) {
-            return false;
+        if (hasEntriesToSend()) {
+            AppendEntriesRequestProto request = messages.entries(nextIndex());
+            if (request == null) {
+                window.drain();
+                return window.hasEntries();
+            }
+            request(open, request);
         }
-        if (request.getEntriesCount() > 0 || isBeatDue) {
-            // Must be set before the answer can arrive.
-            due = sending(request);
-            open.send(RaftCall.APPEND_ENTRIES, request);
-        } else {
-            open.send(RaftCall.TELL_COMMIT, request);
-            messages.announced(request);
+        if (window.hasEntries() && heartbeats.keepAliveWaitMs() <= 0) {
+            heartbeats.sendSeparately(messages.heartbeat(null), messages::newerTerm);
+        }
+        if (heartbeatWaitMs() <= 0) {
+            // The reply would repeat the commit index as the follower's, although that may not have synced so far.
+            Sent sent = request(open, messages.heartbeat(window.hasEntries() ? null : getPrevious(nextIndex())));
+            roundBeats.sent(sent.nanos());
+        }
+        long commit = commitToAnnounce();
+        if (commit > messages.announcedIndex()) {
+            open.send(RaftCall.TELL_COMMIT, messages.heartbeat(getPrevious(nextIndex())));
+            messages.announced(commit);
         }
         return true;
     }
 
-    private Sent sending(AppendEntriesRequestProto request) {
-        resetHeartbeatTrigger();
-        getFollower().updateLastRpcSendTime(request.getEntriesCount() == 0);
-        long nowNanos = Timestamp.currentTimeNanos();
-        sentNanos = nowNanos;
-        return new Sent(request, Timestamp.currentTime(), nowNanos);
+    private Sent request(EntryStream open, AppendEntriesRequestProto request) throws IOException {
+        Sent sent = heartbeats.sending(request);
+        // Before the reply can arrive.
+        window.add(sent);
+        messages.announced(request.getLeaderCommit());
+        open.send(RaftCall.APPEND_ENTRIES, request);
+        return sent;
     }
 
-    /** Waits until the follower has the entries on its disk, and sends heartbeats meanwhile. */
-    private void awaitAnswer(EntryStream open, Sent awaited) throws IOException {
-        try {
-            Frame answer = open.answer();
-            while (answer == null && !Thread.currentThread().isInterrupted()) {
-                long left = awaited.hasEntries()
-                        ? getHeartbeatWaitTimeMs()
-                        : transport.requestTimeoutMs() - awaited.time().elapsedTimeMs();
-                if (awaited.time().elapsedTimeMs() > ANSWER_MAX_MS || (!awaited.hasEntries() && left <= 0)) {
-                    throw new IOException("no answer within " + awaited.time().elapsedTimeMs() + " ms");
-                }
-                if (left <= 0) {
-                    beat();
-                    // Rounds may follow each other without a pause, and must not keep the answer from being read.
-                    open.wake();
-                }
-                open.await(left);
-                answer = open.answer();
-            }
-            if (answer != null) {
-                answered(awaited, RaftCall.APPEND_ENTRIES.answer(answer));
-                failures = 0;
-                due = null;
-                catchUp.answered();
-            }
-        } finally {
-            if (!roundBeats.isBusy()) {
-                closeBeside();
-            }
-        }
-    }
-
-    private void closeBeside() {
-        if (beside != null) {
-            transport.disconnect(getFollowerId(), beside);
-            beside = null;
-        }
-    }
-
-    private void beat() throws IOException {
-        PeerConnection second = beside == null ? transport.connect(getFollowerId()) : beside;
-        beside = second;
-        Sent sent = sending(Objects.requireNonNull(messages.newRequest(true), "a heartbeat can always be made"));
-        answered(sent, second.ask(RaftCall.APPEND_ENTRIES, sent.request(), transport.requestTimeoutMs()));
-    }
-
-    private void answered(Sent sent, AppendEntriesReplyProto reply) throws IOException {
-        Handshake.requireFrom(getFollowerId(), reply.getServerReply());
-        FollowerInfo follower = getFollower();
-        follower.updateLastRpcResponseTime();
-        follower.updateLastRespondedAppendEntriesSendTime(sent.time());
-        roundBeats.answered(sent.nanos(), !sent.hasEntries());
-        messages.answered(sent.request(), reply);
-        if (reply.getTerm() == sent.request().getLeaderTerm()) {
-            majority.answered(getServer(), getFollowerId(), reply.getTerm(), sent.nanos());
+    private void answered(AppendEntriesReplyProto reply) throws IOException {
+        Sent sent = window.find(reply.getServerReply().getCallId());
+        if (sent != null) {
+            heartbeats.answered(sent, reply);
+            messages.answered(sent, reply);
+            window.remove(sent, reply.getResult() == AppendResult.SUCCESS);
+            failures = 0;
+            catchUp.answered();
         }
     }
 

@@ -10,18 +10,12 @@ import org.apache.ratis.util.Timestamp;
  * looks at that age whether the round still waits. So a round wakes no thread for a spare, and a chosen follower that
  * is dead delays it by that time at most. The times here decide only when a heartbeat is sent, never what it proves.
  *
- * <p>Thread-safe, if one thread at a time calls {@link #ask}, and one {@link #answered}.
+ * <p>Thread-safe, if one thread at a time calls {@link #ask}, and one {@link #sent} or {@link #lost}.
  */
 final class RoundBeats {
     static final long SPARE_MS = 5;
 
     private static final long SPARE_NS = TimeUnit.MILLISECONDS.toNanos(SPARE_MS);
-    private static final long RECENT_NS = TimeUnit.SECONDS.toNanos(1);
-
-    /** A heartbeat beside entries delays their answer by up to a round trip, so it is worth it only for a slow disk. */
-    private static final int PATIENCE_TRIPS = 4;
-
-    private static final long PATIENCE_MIN_MS = 2;
 
     private final BooleanSupplier isRoundWaiting;
     private final Runnable call;
@@ -34,13 +28,15 @@ final class RoundBeats {
     /** When the newest request with an answer was sent. */
     private volatile long answeredNanos;
 
-    private volatile long tripNanos;
+    /** When the newest heartbeat was sent. Unlike entries, it is answered without a wait for the disk. */
+    private volatile long sentNanos;
 
     /** With the step that sends a heartbeat, or wakes the follower's thread. It must not block. */
     RoundBeats(BooleanSupplier isRoundWaiting, Runnable call) {
         this.isRoundWaiting = isRoundWaiting;
         this.call = call;
-        answeredNanos = Timestamp.currentTimeNanos() - RECENT_NS;
+        answeredNanos = Timestamp.currentTimeNanos() - TimeUnit.SECONDS.toNanos(1);
+        sentNanos = answeredNanos;
         askedNanos = answeredNanos - 1;
         calledNanos = askedNanos;
     }
@@ -60,13 +56,20 @@ final class RoundBeats {
         call.run();
     }
 
+    /** A heartbeat was sent at this time. */
+    void sent(long nanos) {
+        sentNanos = nanos;
+    }
+
+    /** The heartbeats in flight will not be answered. */
+    void lost() {
+        sentNanos = answeredNanos;
+    }
+
     /** The follower has answered a request that was sent at this time. */
-    void answered(long sentNanos, boolean isHeartbeat) {
-        if (sentNanos - answeredNanos > 0) {
-            answeredNanos = sentNanos;
-        }
-        if (isHeartbeat) {
-            tripNanos = Timestamp.currentTimeNanos() - sentNanos;
+    synchronized void answered(long nanos) {
+        if (nanos - answeredNanos > 0) {
+            answeredNanos = nanos;
         }
     }
 
@@ -80,21 +83,11 @@ final class RoundBeats {
         long nowNanos = Timestamp.currentTimeNanos();
         long called = calledNanos;
         long leftNanos = SPARE_NS - (nowNanos - called);
-        boolean isOwed = isRoundWaiting.getAsBoolean() && answeredNanos - askedNanos <= 0;
-        if (isOwed && (leftNanos <= 0 || answeredNanos - called <= 0)) {
+        long servedNanos = sentNanos - answeredNanos > 0 ? sentNanos : answeredNanos;
+        boolean isOwed = isRoundWaiting.getAsBoolean() && servedNanos - askedNanos <= 0;
+        if (isOwed && (leftNanos <= 0 || servedNanos - called <= 0)) {
             return 0;
         }
         return leftNanos > 0 ? TimeUnit.NANOSECONDS.toMillis(leftNanos) + 1 : Long.MAX_VALUE;
-    }
-
-    /** The same while entries have waited this long for the follower's disk: their answer may serve the round, too. */
-    long waitBesideMs(long waitedMs) {
-        long patienceMs = Math.max(PATIENCE_MIN_MS, TimeUnit.NANOSECONDS.toMillis(PATIENCE_TRIPS * tripNanos));
-        return Math.max(waitMs(), patienceMs - waitedMs);
-    }
-
-    /** Whether further rounds are likely. */
-    boolean isBusy() {
-        return Timestamp.currentTimeNanos() - askedNanos < RECENT_NS;
     }
 }

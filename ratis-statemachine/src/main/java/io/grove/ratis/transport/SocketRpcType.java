@@ -41,7 +41,7 @@ public final class SocketRpcType implements RpcType {
 
         @Override
         public LogAppender newLogAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
-            return new FollowerAppender(server, state, follower, settings.majority());
+            return new FollowerAppender(server, state, follower, settings);
         }
     }
 }

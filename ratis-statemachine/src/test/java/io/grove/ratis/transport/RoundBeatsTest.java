@@ -17,9 +17,9 @@ class RoundBeatsTest {
         long begun = Timestamp.currentTimeNanos();
         assertThat(beats.ask(begun, true)).isTrue();
 
-        beats.answered(begun, true);
+        beats.answered(begun);
         assertThat(beats.waitMs()).isZero();
-        beats.answered(begun + 1, true);
+        beats.answered(begun + 1);
         assertThat(beats.waitMs()).isPositive();
     }
 
@@ -27,7 +27,7 @@ class RoundBeatsTest {
     void aSpareIsNotCalledSoonAfterItsLastCall() {
         long inAnHour = Timestamp.currentTimeNanos() + TimeUnit.HOURS.toNanos(1);
         assertThat(beats.ask(inAnHour, false)).isTrue();
-        beats.answered(inAnHour + 1, true);
+        beats.answered(inAnHour + 1);
 
         assertThat(beats.ask(inAnHour + 2, false)).isFalse();
         assertThat(beats.waitMs()).isPositive().isLessThan(Long.MAX_VALUE);
@@ -37,7 +37,7 @@ class RoundBeatsTest {
     void aSpareStepsInOnlyWhileTheRoundWaits() {
         long first = Timestamp.currentTimeNanos();
         beats.ask(first, true);
-        beats.answered(first + 1, true);
+        beats.answered(first + 1);
         beats.ask(first + 2, false);
 
         await().atMost(TestGroup.LIMIT).until(() -> beats.waitMs() == 0);
@@ -46,10 +46,17 @@ class RoundBeatsTest {
     }
 
     @Test
-    void entriesGetTimeToServeTheRound() {
-        beats.ask(Timestamp.currentTimeNanos(), true);
+    void aHeartbeatInFlightServesOnlyEarlierRoundsAndIsRepeatedIfItIsLost() {
+        long begun = Timestamp.currentTimeNanos();
+        beats.ask(begun, true);
+        beats.sent(begun + 1);
+        assertThat(beats.waitMs()).isPositive();
 
-        assertThat(beats.waitBesideMs(0)).isPositive();
-        assertThat(beats.waitBesideMs(1_000)).isZero();
+        beats.lost();
+        assertThat(beats.waitMs()).isZero();
+
+        beats.sent(begun + 2);
+        beats.ask(begun + 3, true);
+        assertThat(beats.waitMs()).isZero();
     }
 }

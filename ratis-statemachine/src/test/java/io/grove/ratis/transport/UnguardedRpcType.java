@@ -39,7 +39,7 @@ public final class UnguardedRpcType implements RpcType {
 
         @Override
         public LogAppender newLogAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
-            return new FollowerAppender(server, state, follower, settings.majority());
+            return new FollowerAppender(server, state, follower, settings);
         }
     }
 }

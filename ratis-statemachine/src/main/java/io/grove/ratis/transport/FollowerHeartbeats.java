@@ -1,0 +1,135 @@
+package io.grove.ratis.transport;
+
+import io.grove.ratis.transport.AppendWindow.Sent;
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.util.Timestamp;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides when one follower needs a heartbeat, and passes its replies on to the {@link Majority}. A follower that is
+ * silent while entries are in flight gets heartbeats on a second connection, so that a slow link causes no election.
+ * Thread-safe, if one thread at a time sends.
+ */
+final class FollowerHeartbeats {
+    private static final Logger LOG = LoggerFactory.getLogger(FollowerHeartbeats.class);
+
+    private final LogAppender appender;
+    private final FollowerInfo follower;
+    private final SocketTransport transport;
+    private final Majority majority;
+    private final RoundBeats roundBeats;
+
+    /** The configured timeout: right after its start, a member itself has a longer one. */
+    private final int electionTimeoutMinMs;
+
+    /** When the last request was sent that has or will have a reply. */
+    private volatile long sentNanos = Timestamp.currentTimeNanos();
+
+    // Guarded by this object.
+    private @Nullable PeerConnection idleConnection;
+    private boolean isAsking;
+    private boolean isClosed;
+
+    FollowerHeartbeats(LogAppender appender, SocketTransport transport, Majority majority, RoundBeats roundBeats) {
+        this.appender = appender;
+        this.follower = appender.getFollower();
+        this.transport = transport;
+        this.majority = majority;
+        this.roundBeats = roundBeats;
+        this.electionTimeoutMinMs = RaftServerConfigKeys.Rpc.timeoutMin(
+                        appender.getServer().getRaftServer().getProperties())
+                .toIntExact(TimeUnit.MILLISECONDS);
+    }
+
+    /** Milliseconds until the follower needs a heartbeat that prevents an election. */
+    long keepAliveWaitMs() {
+        return Math.max(
+                electionTimeoutMinMs / 2 - follower.getLastRpcResponseTime().elapsedTimeMs(),
+                electionTimeoutMinMs / 4 - follower.getLastHeartbeatSendTime().elapsedTimeMs());
+    }
+
+    /** Milliseconds until a read or a lease renewal needs a heartbeat. */
+    long confirmationWaitMs() {
+        return Math.min(roundBeats.waitMs(), majority.beatWaitMs(sentNanos));
+    }
+
+    /** Whether heartbeats with this spacing are more frequent than the usual ones. */
+    boolean isSoonerThanUsual(long spacingMs) {
+        return spacingMs < electionTimeoutMinMs / 2;
+    }
+
+    /** Records a request that is about to be sent. */
+    Sent sending(AppendEntriesRequestProto request) {
+        Sent sent = Sent.of(request);
+        follower.updateLastRpcSendTime(!sent.hasEntries());
+        sentNanos = sent.nanos();
+        return sent;
+    }
+
+    void answered(Sent sent, AppendEntriesReplyProto reply) throws IOException {
+        Handshake.requireFrom(follower.getId(), reply.getServerReply());
+        follower.updateLastRpcResponseTime();
+        follower.updateLastRespondedAppendEntriesSendTime(sent.time());
+        roundBeats.answered(sent.nanos());
+        if (reply.getTerm() == sent.term()) {
+            majority.answered(appender.getServer(), follower.getId(), sent.term(), sent.nanos());
+        }
+    }
+
+    /** Sends a heartbeat on the second connection, unless the previous one is unanswered. Does not block. */
+    synchronized void sendSeparately(AppendEntriesRequestProto request, LongFunction<IOException> newerTerm) {
+        Sent sent = sending(request);
+        if (!isAsking) {
+            PeerConnection idle = idleConnection;
+            SpareLinks.onNewThread(() -> ask(idle, request, sent, newerTerm));
+            idleConnection = null;
+            isAsking = true;
+        }
+    }
+
+    private void ask(
+            @Nullable PeerConnection idle,
+            AppendEntriesRequestProto request,
+            Sent sent,
+            LongFunction<IOException> newerTerm) {
+        PeerConnection open = idle;
+        boolean isUsable = false;
+        try {
+            open = idle == null ? transport.connect(follower.getId()) : idle;
+            AppendEntriesReplyProto reply = open.ask(RaftCall.APPEND_ENTRIES, request, transport.requestTimeoutMs());
+            answered(sent, reply);
+            if (reply.getResult() == AppendResult.NOT_LEADER) {
+                throw newerTerm.apply(reply.getTerm());
+            }
+            isUsable = true;
+        } catch (IOException e) {
+            LOG.debug("event=heartbeat_failed peer={} reason=\"{}\"", follower.getId(), e.toString());
+        } finally {
+            release(open, isUsable);
+        }
+    }
+
+    private synchronized void release(@Nullable PeerConnection open, boolean isUsable) {
+        isAsking = false;
+        if (isUsable && !isClosed) {
+            idleConnection = open;
+        } else if (open != null) {
+            transport.disconnect(follower.getId(), open);
+        }
+    }
+
+    synchronized void close() {
+        isClosed = true;
+        release(idleConnection, false);
+    }
+}
