@@ -1,14 +1,25 @@
 package io.grove.comparison;
 
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 
 /** The rates of workloads whose clients begin an operation whenever one has ended. */
 record ClosedLoops(List<ComparedWorkload> workloads, Rounds rounds) implements Measurement {
     static final Rounds ROUNDS = new Rounds(3, Duration.ofMillis(500), Duration.ofMillis(1_500));
 
+    /** All but those that are measured only at a distance. */
+    static final List<ComparedWorkload> WORKLOADS = List.copyOf(EnumSet.complementOf(
+            EnumSet.of(ComparedWorkload.SET_9X1, ComparedWorkload.SET_20KB, ComparedWorkload.GET_LINEARIZABLE_9X1)));
+
     @Override
     public String markdown(Ensembles ensembles) throws Exception {
+        ComparisonTable table = measure(ensembles);
+        return "%s\nMedians of %s. %d operations failed."
+                .formatted(table.compact("CPU", Figures::membersCpuMicros), rounds, table.failures());
+    }
+
+    ComparisonTable measure(Ensembles ensembles) throws Exception {
         ComparisonTable table = new ComparisonTable();
         for (ComparedWorkload workload : workloads) {
             table.add(
@@ -16,11 +27,10 @@ record ClosedLoops(List<ComparedWorkload> workloads, Rounds rounds) implements M
                     Ensembles.inTurns(ensembles.all(), rounds, workload.toString(), system -> turn(system, workload)));
         }
         System.out.println(table.detailed());
-        return "%s\nMedians of %s. %d operations failed."
-                .formatted(table.compact("CPU", Figures::membersCpuMicros), rounds, table.failures());
+        return table;
     }
 
-    private Figures turn(ComparedSystem system, ComparedWorkload workload) throws Exception {
+    Figures turn(ComparedSystem system, ComparedWorkload workload) throws Exception {
         return Figures.of(Clients.loaded(
                 system, workload, loop -> loop.measure(rounds.warmup(), rounds.length(), system::cpu, rate -> {})));
     }

@@ -14,12 +14,18 @@ enum ComparedWorkload {
     SET_1X1(1, 1, ComparedWorkload::set),
     /** The same with the client at a follower. */
     SET_1X1_FOLLOWER(1, 1, ComparedWorkload::set),
+    /** Three sequential writers at each member. */
+    SET_9X1(9, 1, ComparedWorkload::set),
+    /** Writes of large values. */
+    SET_20KB(8, 32, ComparedWorkload::setLarge),
     /** Reads the state of the client's member. */
     GET(8, 32, LoadClient::get),
     /** Reads of the newest. */
     GET_LINEARIZABLE(8, 32, LoadClient::getLinearizable),
     /** One such read after the other, with the client at a follower. */
     GET_LINEARIZABLE_1X1(1, 1, LoadClient::getLinearizable),
+    /** Three such sequential readers at each member. */
+    GET_LINEARIZABLE_9X1(9, 1, LoadClient::getLinearizable),
     /** Nine reads to one write. */
     MIXED(8, 32, (client, key) -> mixed(client, key, 90)),
     /** As many reads as writes. */
@@ -40,6 +46,7 @@ enum ComparedWorkload {
     CREATE(8, 32, ComparedWorkload::create);
 
     static final byte[] VALUE = new byte[100];
+    private static final byte[] LARGE_VALUE = new byte[20_000];
 
     /** A key for all clients. */
     static final String SHARED = "/shared";
@@ -94,6 +101,10 @@ enum ComparedWorkload {
 
     private static CompletableFuture<?> set(LoadClient client, String key) {
         return client.set(key, VALUE);
+    }
+
+    private static CompletableFuture<?> setLarge(LoadClient client, String key) {
+        return client.set(key, LARGE_VALUE);
     }
 
     private static CompletableFuture<?> create(LoadClient client, String key) {

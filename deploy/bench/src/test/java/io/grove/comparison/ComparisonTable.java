@@ -21,16 +21,26 @@ final class ComparisonTable {
 
     /** A row for each workload, with the systems side by side, and this CPU time for each operation. */
     String compact(String cpuName, ToDoubleFunction<Figures> cpu) {
+        return compact("p99 ms", Figures::p99Ms, cpuName, cpu);
+    }
+
+    /** The same with median latencies, and the members' CPU time. */
+    String withMedians() {
+        return compact("p50 ms", Figures::p50Ms, "CPU", Figures::membersCpuMicros);
+    }
+
+    private String compact(
+            String latencyName, ToDoubleFunction<Figures> latency, String cpuName, ToDoubleFunction<Figures> cpu) {
         List<String> systems = List.copyOf(results.values().iterator().next().keySet());
         Map<String, List<String>> rivals = rivals(systems);
         List<String> head = new ArrayList<>(List.of("workload", "load"));
-        systems.forEach(system -> head.addAll(List.of(system + ": ops/s", "p99 ms", cpuName + " µs")));
+        systems.forEach(system -> head.addAll(List.of(system + ": ops/s", latencyName, cpuName + " µs")));
         head.addAll(rivals.keySet());
         MarkdownTable table = new MarkdownTable(2, head);
         results.forEach((workload, all) -> {
             List<String> row = new ArrayList<>(List.of(workload.toString(), load(workload)));
             for (List<Figures> rounds : all.values()) {
-                row.addAll(List.of(cell(rounds, Figures::rate), cell(rounds, Figures::p99Ms), cell(rounds, cpu)));
+                row.addAll(List.of(cell(rounds, Figures::rate), cell(rounds, latency), cell(rounds, cpu)));
             }
             rivals.values().forEach(others -> row.add(ratio(all, others)));
             table.add(row);

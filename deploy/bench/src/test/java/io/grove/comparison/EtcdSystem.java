@@ -71,6 +71,7 @@ final class EtcdSystem implements ComparedSystem {
                         "--listen-peer-urls=" + peer,
                         "--initial-advertise-peer-urls=" + peer,
                         "--initial-cluster=" + cluster,
+                        "--quota-backend-bytes=" + (8L << 30),
                         "--log-level=error"));
     }
 

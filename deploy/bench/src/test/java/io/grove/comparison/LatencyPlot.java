@@ -11,7 +11,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /**
- * Latency over load as SVG, the median beside the 99th percentile. It has its own background, so it looks the same on
+ * Latency over load or distance as SVG, the median beside the 99th percentile. It has its own background, so it looks the same on
  * light and dark pages. Systems differ in colour, dashes and marks.
  */
 final class LatencyPlot {
@@ -30,6 +30,24 @@ final class LatencyPlot {
 
     private final Map<String, List<Point>> lines = new LinkedHashMap<>();
     private final StringBuilder svg = new StringBuilder();
+    private final String subject;
+    private final String axis;
+    private final String note;
+
+    /** Over the write rate. */
+    LatencyPlot() {
+        this(
+                "Write latency by throughput",
+                "thousand writes per second",
+                "Both axes are logarithmic. Rates that a system did not sustain are not plotted.");
+    }
+
+    /** The horizontal axis counts thousands of a point's {@code rate}. */
+    LatencyPlot(String subject, String axis, String note) {
+        this.subject = subject;
+        this.axis = axis;
+        this.note = note;
+    }
 
     /** A rate of a system. Its latencies are drawn only if the system has held it. */
     record Point(int rate, boolean isHeld, double p50Ms, double p99Ms) {}
@@ -70,16 +88,12 @@ final class LatencyPlot {
                 "<svg xmlns='http://www.w3.org/2000/svg' width='%d' height='%d' viewBox='0 0 %1$d %2$d' role='img'"
                         + " font-family='sans-serif' font-size='12' fill='#222'>",
                 WIDTH, HEIGHT);
-        put("<title>Write latency by throughput</title>");
+        put("<title>%s</title>", subject);
         put("<rect width='%d' height='%d' rx='6' fill='#fff'/>", WIDTH, HEIGHT);
         legend();
         panel("median", new Panel(LEFT, rates, latencies, Point::p50Ms));
         panel("99th percentile", new Panel(WIDTH / 2 + LEFT, rates, latencies, Point::p99Ms));
-        text(
-                WIDTH / 2.0,
-                HEIGHT - 12,
-                "middle",
-                "Both axes are logarithmic. Rates that a system did not sustain are not plotted.");
+        text(WIDTH / 2.0, HEIGHT - 12, "middle", note);
         put("</svg>");
         return svg.toString();
     }
@@ -104,7 +118,7 @@ final class LatencyPlot {
             put("<path d='M%.1f %dV%d' stroke='#ddd'/>", panel.x(rate), TOP, BOTTOM);
             text(panel.x(rate), BOTTOM + 18, "middle", label(rate / 1_000));
         }
-        text(middle, BOTTOM + 36, "middle", "thousand writes per second");
+        text(middle, BOTTOM + 36, "middle", axis);
         put(
                 "<text transform='translate(%d %d) rotate(-90)' text-anchor='middle'>latency, ms</text>",
                 panel.left() - 42, (TOP + BOTTOM) / 2);

@@ -103,8 +103,7 @@ final class ThroughputComparison implements Callable<Integer> {
                         chosen(YoungClients.WORKLOADS),
                         options.rounds(YoungClients.ROUNDS).after(age));
             case FIXED -> FixedRates.of(rates, options.rounds(FixedRates.ROUNDS), options.page());
-            case CLOSED ->
-                new ClosedLoops(chosen(List.of(ComparedWorkload.values())), options.rounds(ClosedLoops.ROUNDS));
+            case CLOSED -> new ClosedLoops(chosen(ClosedLoops.WORKLOADS), options.rounds(ClosedLoops.ROUNDS));
             case LIMITS -> new MachineLimits(folder);
         };
     }
@@ -122,7 +121,7 @@ final class ThroughputComparison implements Callable<Integer> {
             ensembles.start(ComparedSystem.named(name, folder.resolve(name), options.launcher()));
         }
         if (oldLauncher != null) {
-            ensembles.start(new OldGrove(folder.resolve("old"), new Launcher(oldLauncher)));
+            ensembles.start(new OldGrove(folder.resolve("old"), new Launcher(oldLauncher), JvmTerms.DEFAULT));
         }
     }
 }

@@ -18,8 +18,10 @@ final class WarmUp {
     /** A Java VM optimises a method after up to 15,000 calls. During fewer, its compilers may only seem to rest. */
     private static final long QUIET_OPERATIONS = 15_000;
 
-    /** These leave many keys or buffers in a member, and others run the same code. */
+    /** These leave many keys, bytes or buffers in a member, and others run the same code. */
     private static final Map<ComparedWorkload, ComparedWorkload> SUBSTITUTES = Map.of(
+            ComparedWorkload.SET_20KB,
+            ComparedWorkload.SET,
             ComparedWorkload.CREATE,
             ComparedWorkload.EPHEMERAL,
             ComparedWorkload.WATCH_1000,

@@ -1,0 +1,104 @@
+package io.grove.comparison;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Gives all TCP traffic on loopback a round-trip time, except that of clients. It changes the routing rules, so the
+ * process must have a network namespace of its own.
+ */
+final class DelayedNetwork implements AutoCloseable {
+    private static final String DEVICE = "delay";
+    private static final Pattern LOCAL_PORT = Pattern.compile(":(\\d+) ");
+
+    private final Path folder;
+    private final Process relay;
+    private Duration roundTrip = Duration.ZERO;
+
+    /** With the compiled {@code delay.c} of the chaos campaign. */
+    DelayedNetwork(Path program, Path folder) throws Exception {
+        this.folder = folder;
+        if (!Tool.output(folder, "ip", "-oneline", "link", "show", "up").isBlank()) {
+            throw new IllegalArgumentException("this needs a new network namespace; run deploy/bench/compare");
+        }
+        relay = new ProcessBuilder(program.toString()).redirectErrorStream(true).start();
+        String line = relay.inputReader(UTF_8).readLine();
+        if (!"ready".equals(line)) {
+            throw new IllegalArgumentException("packets cannot be delayed: " + line);
+        }
+        ip("link set lo up mtu 65000");
+        ip("link set " + DEVICE + " up mtu 65000 txqueuelen 10000");
+        ip("route add 127.0.0.0/8 dev " + DEVICE + " src 127.0.0.1 table 100");
+        // The first rule makes every loopback address local. It moves behind the rule for the device.
+        ip("rule add pref 30 lookup local");
+        ip("rule del pref 0");
+    }
+
+    /** The clients of this system are next to their members. */
+    void exemptClients(ComparedSystem system) throws Exception {
+        for (String member : ComparedSystem.members()) {
+            String port = system.address(member).replaceFirst(".*:", "");
+            ip("rule add pref 10 ipproto tcp sport " + port + " lookup local");
+            ip("rule add pref 10 ipproto tcp dport " + port + " lookup local");
+        }
+    }
+
+    /** Applies to all members. With zero, packets do not pass the device at all. */
+    void setRoundTrip(Duration time) throws Exception {
+        if (time.isZero() != roundTrip.isZero()) {
+            ip("rule " + (time.isZero() ? "del" : "add") + " pref 20 iif lo ipproto tcp lookup 100");
+        }
+        roundTrip = time;
+        tell("");
+    }
+
+    /** Until the next {@link #setRoundTrip}, the present sockets of this process have a worse link. */
+    void degrade(long pid, Duration time, int lossPercent) throws Exception {
+        String ports = Tool.output(folder, "ss", "--tcp", "--all", "--numeric", "--processes")
+                .lines()
+                .filter(line -> line.contains("pid=" + pid + ","))
+                .map(LOCAL_PORT::matcher)
+                .filter(Matcher::find)
+                .map(port -> port.group(1))
+                .distinct()
+                .collect(Collectors.joining(" "));
+        tell(oneWayMicros(time) + " " + lossPercent + " " + ports);
+    }
+
+    /** The bytes that have passed the device. */
+    long bytes() throws IOException {
+        List<String> lines = Files.readAllLines(Path.of("/proc/net/dev"));
+        return lines.stream()
+                .map(String::strip)
+                .filter(line -> line.startsWith(DEVICE + ":"))
+                .mapToLong(line -> Long.parseLong(line.split("[:\\s]+", -1)[1]))
+                .sum();
+    }
+
+    private void tell(String slowLane) throws IOException {
+        relay.outputWriter(UTF_8)
+                .append(oneWayMicros(roundTrip) + " 0 " + slowLane + "\n")
+                .flush();
+    }
+
+    private static long oneWayMicros(Duration time) {
+        return time.toNanos() / 2_000;
+    }
+
+    private void ip(String arguments) throws Exception {
+        Tool.output(folder, ("ip " + arguments).split(" ", -1));
+    }
+
+    @Override
+    public void close() {
+        relay.destroy();
+    }
+}

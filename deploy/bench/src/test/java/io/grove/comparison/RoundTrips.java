@@ -1,0 +1,68 @@
+package io.grove.comparison;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Closed loops at several round-trip times between members.
+ *
+ * @param plot where the latency of nine writers is drawn over the round-trip time; empty for no plot
+ */
+record RoundTrips(
+        DelayedNetwork network, List<Integer> timesMs, List<ComparedWorkload> loads, Rounds rounds, Optional<Path> plot)
+        implements Measurement {
+    static final Rounds ROUNDS = new Rounds(3, Duration.ofMillis(500), Duration.ofMillis(1_500));
+
+    static final List<ComparedWorkload> WORKLOADS = List.of(
+            ComparedWorkload.SET,
+            ComparedWorkload.SET_1X1,
+            ComparedWorkload.SET_1X1_FOLLOWER,
+            ComparedWorkload.SET_9X1,
+            ComparedWorkload.SET_20KB,
+            ComparedWorkload.GET_LINEARIZABLE_9X1,
+            ComparedWorkload.LOCK_8);
+
+    private static final List<Integer> PLOTTED_MS = List.of(1, 2, 5, 10, 20, 50);
+
+    @Override
+    public List<ComparedWorkload> workloads() {
+        return loads;
+    }
+
+    @Override
+    public String markdown(Ensembles ensembles) throws Exception {
+        StringBuilder text = new StringBuilder();
+        if (plot.isPresent()) {
+            Files.writeString(plot.get(), picture(ensembles));
+            text.append("![Write latency by round-trip time. The tables have the figures.](%s)\n\n"
+                    .formatted(plot.get().getFileName()));
+        }
+        long failures = 0;
+        for (int ms : timesMs) {
+            network.setRoundTrip(Duration.ofMillis(ms));
+            ComparisonTable table = new ClosedLoops(loads, rounds).measure(ensembles);
+            text.append("**RTT %d ms**\n\n%s\n".formatted(ms, table.withMedians()));
+            failures += table.failures();
+        }
+        return text + "Medians of %s. %d operations failed.".formatted(rounds, failures);
+    }
+
+    private String picture(Ensembles ensembles) throws Exception {
+        LatencyPlot picture = new LatencyPlot(
+                "Write latency by round-trip time",
+                "round-trip time between members, ms",
+                "Nine sequential writers, three at each member. Both axes are logarithmic.");
+        ClosedLoops loops = new ClosedLoops(loads, rounds);
+        for (int ms : PLOTTED_MS) {
+            network.setRoundTrip(Duration.ofMillis(ms));
+            for (ComparedSystem system : ensembles.all()) {
+                Figures turn = loops.turn(system, ComparedWorkload.SET_9X1);
+                picture.add(system.name(), new LatencyPlot.Point(ms * 1_000, true, turn.p50Ms(), turn.p99Ms()));
+            }
+        }
+        return picture.svg();
+    }
+}

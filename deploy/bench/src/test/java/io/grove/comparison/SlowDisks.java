@@ -1,0 +1,69 @@
+package io.grove.comparison;
+
+import io.grove.ensemble.ChildProcess;
+import io.grove.ensemble.Deadline;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Gives each member an ext4 disk whose flush takes a fixed time. Needs root and a mount namespace of its own. */
+final class SlowDisks implements AutoCloseable {
+    private final Path program;
+    private final Path folder;
+    private final Duration flush;
+    private final Map<Path, ChildProcess> mounted = new LinkedHashMap<>();
+
+    /** With the compiled {@code slow-disk.c}. */
+    SlowDisks(Path program, Path folder, Duration flush) {
+        this.program = program;
+        this.folder = folder;
+        this.flush = flush;
+    }
+
+    /** Moves the data directories of a system that has not started yet. */
+    void mount(ComparedSystem system) throws Exception {
+        for (String member : ComparedSystem.members()) {
+            Path data = Files.createDirectories(system.data(member));
+            String name = "disk" + mounted.size();
+            String image = folder.resolve(name + ".img").toString();
+            Tool.output(
+                    folder,
+                    "mkfs.ext4",
+                    "-q",
+                    "-E",
+                    "lazy_itable_init=0,lazy_journal_init=0",
+                    "-d",
+                    data.toString(),
+                    image,
+                    "6G");
+            ProcessBuilder disk = new ProcessBuilder(program.toString(), Long.toString(flush.toNanos() / 1_000), image);
+            mounted.put(data, ChildProcess.start(name, disk, folder));
+            Deadline.after(Ensembles.PATIENCE).await(name, () -> isMounted(image));
+            Tool.output(folder, "mount", "-o", "loop", image, data.toString());
+            Files.delete(data.resolve("lost+found"));
+        }
+    }
+
+    private static boolean isMounted(String path) {
+        try {
+            return Files.readString(Path.of("/proc/mounts")).contains(" " + path + " ");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Blocks all writes to a member's disk, or lets them continue. */
+    void setStalled(Path data, boolean isStalled) throws Exception {
+        Tool.output(folder, "fsfreeze", isStalled ? "--freeze" : "--unfreeze", data.toString());
+    }
+
+    @Override
+    public void close() {
+        // Each unmounts its file when it is terminated. The mounts above end with the namespace.
+        mounted.values().forEach(ChildProcess::terminate);
+    }
+}
