@@ -79,6 +79,13 @@ public final class ChaosCommand implements Callable<Integer> {
             description = "Runs all members on loopback, without the faults that need separate networks.")
     private boolean loopback;
 
+    @Option(
+            names = "--rtt",
+            paramLabel = "MS",
+            description = "Round-trip time between members, up to 100; jitter adds up to as much again. Needs a C"
+                    + " compiler, and one of the faults partition, loss and flap. Default: 0")
+    private int roundTripMs;
+
     @Option(names = "--json", description = "Prints a summary as one line of JSON, and the progress to standard error.")
     private boolean json;
 
@@ -128,6 +135,11 @@ public final class ChaosCommand implements Callable<Integer> {
             System.err.println("grove: this machine supports none of these faults");
             return USAGE;
         }
+        if (roundTripMs != 0
+                && (roundTripMs < 0 || roundTripMs > 100 || !Equipment.isNetwork(possible, mayHaveNetwork))) {
+            System.err.println("grove: --rtt must be 0 to 100, and needs a network for each member; see --help");
+            return USAGE;
+        }
         Path folder = data == null
                 ? Files.createTempDirectory("grove-chaos")
                 : Files.createDirectories(data).toAbsolutePath();
@@ -147,6 +159,7 @@ public final class ChaosCommand implements Callable<Integer> {
                 Campaign campaign = Campaign.of(plan, Launcher.ofEnvironment().shortLived(), equipment, story)) {
             // For Ctrl-C; the campaign may be closed twice.
             Runtime.getRuntime().addShutdownHook(new Thread(campaign::close, "stop-chaos"));
+            equipment.delayPackets(roundTripMs);
             report = campaign.run();
         } catch (EnsembleException | TimeoutException e) {
             story.accept("FAILED: " + e.getMessage() + "; seed " + plan.seed() + ", logs in " + plan.folder());

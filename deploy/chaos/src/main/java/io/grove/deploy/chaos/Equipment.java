@@ -5,6 +5,7 @@ import io.grove.ensemble.EnsembleLayout;
 import io.grove.ensemble.MemberEnvironment;
 import io.grove.ensemble.MemberPorts;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
@@ -25,6 +26,7 @@ final class Equipment implements AutoCloseable {
     private final int founders;
     private final @Nullable Network network;
     private final @Nullable Clocks clocks;
+    private final Delays delays = new Delays();
     private @Nullable Disks disks;
 
     private Equipment(EnsembleLayout layout, int founders, @Nullable Network network, @Nullable Clocks clocks) {
@@ -61,12 +63,16 @@ final class Equipment implements AutoCloseable {
         };
     }
 
+    /** Whether each member gets a network for these faults. */
+    static boolean isNetwork(Collection<Theme> themes, boolean mayHaveNetwork) {
+        return mayHaveNetwork && themes.stream().anyMatch(ON_NETWORKS::contains);
+    }
+
     /** Prepares what these faults need. */
     static Equipment of(Path folder, int members, Set<Theme> themes, boolean mayHaveNetwork) throws EnsembleException {
-        boolean isNetwork = mayHaveNetwork && themes.stream().anyMatch(ON_NETWORKS::contains);
         int all = members + (themes.contains(Theme.MEMBERS) ? SPARES : 0);
         List<String> ids = IntStream.rangeClosed(1, all).mapToObj(i -> "m" + i).toList();
-        Network network = isNetwork ? Network.create(ids) : null;
+        Network network = isNetwork(themes, mayHaveNetwork) ? Network.create(ids) : null;
         EnsembleLayout layout = network == null
                 ? EnsembleLayout.atFreePorts(folder, all)
                 : EnsembleLayout.atHosts(folder, BASE_PORT, network.hosts());
@@ -80,6 +86,13 @@ final class Equipment implements AutoCloseable {
     void mountDisks(List<Theme> themes) throws EnsembleException {
         if (themes.stream().anyMatch(ON_DISKS::contains)) {
             disks = Disks.mount(layout);
+        }
+    }
+
+    /** Delays all packets between members from now on. */
+    void delayPackets(int roundTripMs) throws EnsembleException {
+        if (roundTripMs > 0) {
+            delays.start(network(), roundTripMs, layout.folder());
         }
     }
 
@@ -143,6 +156,7 @@ final class Equipment implements AutoCloseable {
         if (disks != null) {
             disks.close();
         }
+        delays.close();
         if (network != null) {
             network.close();
         }

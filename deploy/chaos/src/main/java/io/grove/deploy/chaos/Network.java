@@ -96,6 +96,20 @@ final class Network implements MemberEnvironment, AutoCloseable {
         return ids.stream().map(this::address).toList();
     }
 
+    List<String> ids() {
+        return ids;
+    }
+
+    /** Sends a member's packets to other members, whose addresses are below the clients', through this device first. */
+    void routeToMembers(String id, String device) throws EnsembleException {
+        String commands = """
+                link set %1$s up txqueuelen 10000
+                route add %2$s0/25 dev %1$s src %3$s table 100
+                rule add iif lo lookup 100
+                """;
+        Tool.feed(commands.formatted(device, subnet, address(id)), "ip", "-n", prefix + id, "-batch", "-");
+    }
+
     private String address(String end) {
         int number = end.equals(CLIENTS) ? CLIENTS_NUMBER : ids.indexOf(end) + 1;
         return subnet + number;
