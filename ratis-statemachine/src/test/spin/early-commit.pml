@@ -3,7 +3,8 @@
  * .ci/stages/model checks this file with several bounds.
  *
  * Each step is atomic. There are no channels: a member may act on anything that a leader has ever had in its log or
- * announced, which covers lost, delayed, repeated and pipelined messages. Member 0 starts as the leader of term 1.
+ * announced, which covers its lost, delayed, repeated and pipelined messages. An acknowledgement counts only while its
+ * sender is in the term. Member 0 starts as the leader of term 1.
  *
  * Bounds:    MEMBERS, TERMS, LENGTH (of a log), VOTERS (the first member list, as a bit mask)
  * Features:  POWER_FAILURES (entries are synced in a separate step, and lost before it), CHANGES (of the member list)
@@ -71,8 +72,9 @@ inline written() {
 #endif
 }
 
-inline append(voters) {
-  SELF.log.entry[SELF.log.length] = ENTRY(SELF.term, voters);
+/* Appends an entry with the member list `choice`. */
+inline append() {
+  SELF.log.entry[SELF.log.length] = ENTRY(SELF.term, choice);
   SELF.log.length++;
   copy(OWN_TERM.log, SELF.log, SELF.log.length);
   written()
@@ -212,7 +214,7 @@ active proctype ensemble() {
     select(m : 0 .. MEMBERS - 1);
     if
     :: lastTerm < TERMS -> elect()
-    :: SELF.leads && SELF.log.length < LENGTH -> append(VOTERS_OF(LAST(SELF.log)))
+    :: SELF.leads && SELF.log.length < LENGTH -> choice = VOTERS_OF(LAST(SELF.log)); append()
     :: true -> receive()
     :: SELF.leads && SELF.commitIndex < SELF.synced -> commitAsLeader()
     :: !SELF.leads && OWN_TERM.leader != m && SELF.log.length > 0 -> commitEarly()
@@ -226,7 +228,8 @@ active proctype ensemble() {
     /* One voter at a time, never the leader, and only after the previous list is committed. */
     :: IS_READY && SELF.log.length < LENGTH && VOTERS_OF(AT(SELF.log, SELF.commitIndex)) == VOTERS_OF(LAST(SELF.log)) ->
       select(choice : 1 .. MEMBERS - 1);
-      append(VOTERS_OF(LAST(SELF.log)) ^ BIT((m + choice) % MEMBERS))
+      choice = VOTERS_OF(LAST(SELF.log)) ^ BIT((m + choice) % MEMBERS);
+      append()
 #endif
     fi;
     m = 0; choice = 0; quorum = 0; index = 0; i = 0

@@ -2,6 +2,7 @@ package io.grove.ratis;
 
 import io.grove.ratis.folder.RaftPeers;
 import io.grove.ratis.transport.Majority;
+import io.grove.ratis.transport.SyncedLog;
 import io.grove.replication.Witness;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -14,19 +15,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param admission this member's number according to its data folder; negative while it has none
  */
-record RatisConfirmations(RaftServer.Division division, Majority majority, IndexWaits applied, LongSupplier admission) {
+record RatisConfirmations(
+        RaftServer.Division division, Majority majority, SyncedLog log, IndexWaits applied, LongSupplier admission) {
     void confirmLeadership(long term, long spacingMs, Runnable confirmed) {
         majority.confirm(division, term, spacingMs, confirmed);
     }
 
     /**
      * A leader knows what is committed only once it has committed an entry of its own term. What it has applied does
-     * not suffice: a follower may have applied more, and answered its clients.
+     * not suffice: a follower may have committed and applied more, and answered its clients.
      */
     void findReadPoint(long term, @Nullable Witness witness, LongConsumer found) {
         if (division.getInfo().isLeaderReady()) {
-            long committed = division.getRaftLog().getLastCommittedIndex();
-            majority.rounds().confirm(division, term, witness, () -> applied.await(committed, found));
+            long visible = log.visibleIndex(division, term);
+            majority.rounds().confirm(division, term, witness, () -> applied.await(visible, found));
         }
     }
 

@@ -81,6 +81,14 @@ final class RatisMeterBridge implements RatisMetricRegistry {
 
     @Override
     public Timekeeper timer(String name) {
+        if (member != null && key(name).equals("log_worker.flushTime")) {
+            // Ratis has no other public callback after its flush index has moved.
+            Timekeeper.Context synced = () -> {
+                member.synced().run();
+                return 0;
+            };
+            return () -> synced;
+        }
         Chosen chosen = TIMERS.get(key(name));
         if (chosen == null || member == null) {
             return NO_TIMER;

@@ -27,8 +27,8 @@ public final class RatisMeters extends MetricRegistries {
     /** Called by Ratis. */
     public RatisMeters() {}
 
-    /** A member in this process: the registry of its meters, and the last index of its log. */
-    record Member(MeterRegistry meters, LongSupplier lastLogIndex) {}
+    /** A member in this process: the registry of its meters, the last index of its log, and a step after each sync. */
+    record Member(MeterRegistry meters, LongSupplier lastLogIndex, Runnable synced) {}
 
     /** Must be called before the member's Ratis server is built. */
     static void bind(String memberInGroup, Member member) {

@@ -6,6 +6,7 @@ import static org.apache.ratis.util.TimeDuration.ONE_SECOND;
 import io.grove.ratis.folder.BadRecord;
 import io.grove.ratis.folder.RatisSettings;
 import io.grove.ratis.transport.Majority;
+import io.grove.ratis.transport.SyncedLog;
 import io.grove.ratis.transport.TransportSettings;
 import io.grove.replication.Recognition;
 import java.nio.file.Path;
@@ -53,6 +54,7 @@ final class RatisProperties {
                 admission,
                 recognition,
                 majority,
+                new SyncedLog(settings.timing().commitsEarly()),
                 settings.route());
     }
 

@@ -59,7 +59,8 @@ final class RatisServer implements AutoCloseable {
         named = RaftPeers.of(new Membership(-1, false, settings.others(), List.of()));
         // Ratis gives its files the usual permissions, so this folder has to protect them.
         PrivateFiles.ensureFolder(guard.raftFolder());
-        RatisMeters.bind(memberInGroup(), new RatisMeters.Member(meters, this::lastLogIndex));
+        RatisMeters.bind(
+                memberInGroup(), new RatisMeters.Member(meters, this::lastLogIndex, transport.syncedLog()::synced));
         try {
             server = RaftServer.newBuilder()
                     .setServerId(self)

@@ -82,7 +82,8 @@ final class RunningLog implements LocalLog {
                 division,
                 division.getMemberId().getGroupId(),
                 settings.storage().log().batchBytesMax());
-        confirmations = new RatisConfirmations(division, majority, machine.waits(), guard.standing()::admission);
+        confirmations = new RatisConfirmations(
+                division, majority, transport.syncedLog(), machine.waits(), guard.standing()::admission);
         membership = new RatisMembership(division.getRaftServer(), division, settings.members());
         succession = new RatisSuccession(division.getRaftServer(), division, membership, settings.route());
         memory = new MemberDisk(division, membership, snapshots, timing, guard.memory());

@@ -11,7 +11,7 @@ class RatisMeterBridgeTest {
     private final MeterRegistry meters = new SimpleMeterRegistry();
     private final RatisMeterBridge bridge = new RatisMeterBridge(
             new MetricRegistryInfo("n1@group", "ratis", "log_appender", "of a leader"),
-            new RatisMeters.Member(meters, () -> 100));
+            new RatisMeters.Member(meters, () -> 100, () -> {}));
 
     @Test
     void aFollowerThatWasAddedAgainCountsAsItIsNow() {

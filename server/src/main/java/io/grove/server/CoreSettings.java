@@ -31,8 +31,9 @@ final class CoreSettings {
                 config.get(Settings.LISTEN_HOST),
                 storage(config, clock),
                 RatisSettings.Timing.ofElections(
-                        Math.toIntExact(config.get(Settings.ELECTION_TIMEOUT_MIN)),
-                        Math.toIntExact(config.get(Settings.ELECTION_TIMEOUT_MAX))),
+                                Math.toIntExact(config.get(Settings.ELECTION_TIMEOUT_MIN)),
+                                Math.toIntExact(config.get(Settings.ELECTION_TIMEOUT_MAX)))
+                        .committingEarly(config.get(Settings.EARLY_COMMIT)),
                 tls,
                 route(config));
     }

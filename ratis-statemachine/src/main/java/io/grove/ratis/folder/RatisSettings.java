@@ -249,13 +249,15 @@ public record RatisSettings(
      * @param requestTimeoutMs how long an RPC between members may take
      * @param peerSilenceMs a member reconnects to another one that has not answered for this time
      * @param transferMs time limit for a closing leader to transfer leadership
+     * @param commitsEarly whether this member, as leader, lets followers commit without waiting for its commit index
      */
     public record Timing(
             int electionTimeoutMinMs,
             int electionTimeoutMaxMs,
             int requestTimeoutMs,
             int peerSilenceMs,
-            int transferMs) {
+            int transferMs,
+            boolean commitsEarly) {
         /** Fails over in well under a second on an idle network, and tolerates a pause of a third of one. */
         public static final Timing DEFAULT = new Timing(350, 700, 2_000, 10_000, 1_500);
 
@@ -270,6 +272,17 @@ public record RatisSettings(
                     peerSilenceMs >= 2 * electionTimeoutMaxMs,
                     "peerSilenceMs " + peerSilenceMs + " is less than twice electionTimeoutMaxMs");
             require(transferMs >= 0, "transferMs " + transferMs + " is negative");
+        }
+
+        /** With early commits. */
+        public Timing(int minMs, int maxMs, int requestTimeoutMs, int peerSilenceMs, int transferMs) {
+            this(minMs, maxMs, requestTimeoutMs, peerSilenceMs, transferMs, true);
+        }
+
+        /** The same with or without early commits. */
+        public Timing committingEarly(boolean isEarly) {
+            return new Timing(
+                    electionTimeoutMinMs, electionTimeoutMaxMs, requestTimeoutMs, peerSilenceMs, transferMs, isEarly);
         }
 
         /** The defaults with these election timeouts, and the others long enough for them. */

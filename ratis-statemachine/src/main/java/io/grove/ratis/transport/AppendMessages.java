@@ -147,7 +147,8 @@ final class AppendMessages {
             matches(next - 1);
         } else if (next == sent.firstIndex() - 1) {
             // A former leader may have a whole pipeline of conflicting entries. Ratis steps back one per round trip.
-            long earliest = Math.max(reply.getFollowerCommit(), appender.getRaftLog().getStartIndex()) + 1;
+            long earliest =
+                    Math.max(reply.getFollowerCommit(), appender.getRaftLog().getStartIndex()) + 1;
             next = Math.min(next, Math.max(earliest, next - AppendWindow.REQUESTS_MAX));
         }
         // A joining member empties its log when it restarts. Ratis would notice that only at the next write.

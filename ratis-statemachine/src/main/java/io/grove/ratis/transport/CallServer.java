@@ -185,7 +185,7 @@ final class CallServer {
             if (request.code() == SocketStream.OPEN) {
                 serveStream(request.body(), link);
                 return;
-            } else if (request.code() == RaftCall.TELL_COMMIT.code()) {
+            } else if (request.code() == RaftCall.TELL_COMMIT.code() || request.code() == RaftCall.TELL_SYNCED.code()) {
                 receive(request);
             } else {
                 answer(request, link);

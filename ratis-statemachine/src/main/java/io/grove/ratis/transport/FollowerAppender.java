@@ -20,6 +20,7 @@ import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.util.CollectionUtils;
 import org.apache.ratis.util.TimeDuration;
+import org.apache.ratis.util.function.CheckedFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,6 +49,8 @@ final class FollowerAppender extends LogAppenderBase {
     private final RoundBeats roundBeats;
     private final FollowerHeartbeats heartbeats;
     private final AppendMessages messages;
+    private final SyncedLog syncedLog;
+    private final SyncNotices notices;
     private final CatchUp catchUp;
     private final AppendWindow window = new AppendWindow();
 
@@ -66,6 +69,8 @@ final class FollowerAppender extends LogAppenderBase {
         roundBeats = new RoundBeats(majority.rounds()::isWaiting, this::roundCalled);
         heartbeats = new FollowerHeartbeats(this, transport, majority, roundBeats);
         messages = new AppendMessages(this, this::getNextIndexForInconsistency);
+        syncedLog = settings.syncedLog();
+        notices = new SyncNotices(this, messages, syncedLog);
         catchUp = new CatchUp(this, transport, majority, this::nextIndex);
     }
 
@@ -86,7 +91,7 @@ final class FollowerAppender extends LogAppenderBase {
     @Override
     public void notifyLogAppender() {
         EntryStream open = stream;
-        if (open != null && isDue() && !hasSentAtOnce(open)) {
+        if (open != null && isDue() && !hasSentAtOnce(open, this::sendFromMemory)) {
             open.wake();
         }
     }
@@ -94,7 +99,7 @@ final class FollowerAppender extends LogAppenderBase {
     /** The follower's own thread wakes in any case: now, or with the answer to a heartbeat. */
     private void roundCalled() {
         EntryStream open = stream;
-        if (open != null && !(isDue() && hasSentAtOnce(open))) {
+        if (open != null && !(isDue() && hasSentAtOnce(open, this::sendFromMemory))) {
             open.wake();
         }
     }
@@ -106,18 +111,34 @@ final class FollowerAppender extends LogAppenderBase {
         }
     }
 
-    private boolean hasSentAtOnce(EntryStream open) {
+    /** Runs on the thread that writes the log, so it must not read the log. */
+    private void synced() {
+        EntryStream open = stream;
+        if (open != null && notices.isDue(lastSentIndex()) && !hasSentAtOnce(open, this::sendNotice)) {
+            open.wake();
+        }
+    }
+
+    private boolean sendNotice(EntryStream open) throws IOException {
+        notices.sendIfDue(open, lastSentIndex());
+        return true;
+    }
+
+    private boolean sendFromMemory(EntryStream open) throws IOException {
+        return isRunning()
+                && shouldInstallSnapshot() == null
+                && (!catchUp.isNearEnd() || sendEntries(open))
+                && sendOthers(open)
+                && !hasEntriesToSend();
+    }
+
+    private boolean hasSentAtOnce(EntryStream open, CheckedFunction<EntryStream, Boolean, IOException> sending) {
         if (!turn.tryLock()) {
             return false;
         }
         try {
             // If the connection was closed meanwhile, the request would count as sent although it never was.
-            return stream == open
-                    && isRunning()
-                    && (catchUp.isNearEnd() || !window.hasRoomForEntries())
-                    && shouldInstallSnapshot() == null
-                    && hasSent(open)
-                    && !hasEntriesToSend();
+            return stream == open && sending.apply(open);
         } catch (IOException | RuntimeException e) {
             // The follower's own thread notices the same error, and handles it.
             transport.disconnect(getFollowerId(), open);
@@ -128,7 +149,7 @@ final class FollowerAppender extends LogAppenderBase {
     }
 
     private boolean isDue() {
-        return hasEntriesToSend() || commitToAnnounce() > messages.announcedIndex() || heartbeatWaitMs() <= 0;
+        return hasEntriesToSend() || isCommitDue() || notices.isDue(lastSentIndex()) || heartbeatWaitMs() <= 0;
     }
 
     /** The first entry that was not sent yet. */
@@ -141,9 +162,18 @@ final class FollowerAppender extends LogAppenderBase {
         return window.hasRoomForEntries() && nextIndex() < getRaftLog().getNextIndex();
     }
 
-    /** Limited to the entries that were sent, so that notices do not pile up for a follower that reads nothing. */
+    /** Notices go no further, so that they do not pile up for a follower that reads nothing. */
+    private long lastSentIndex() {
+        return nextIndex() - 1;
+    }
+
     private long commitToAnnounce() {
-        return Math.min(getRaftLog().getLastCommittedIndex(), nextIndex() - 1);
+        return Math.min(getRaftLog().getLastCommittedIndex(), lastSentIndex());
+    }
+
+    private boolean isCommitDue() {
+        long commit = commitToAnnounce();
+        return commit > messages.announcedIndex() && !notices.covers(commit);
     }
 
     private long heartbeatWaitMs() {
@@ -159,7 +189,9 @@ final class FollowerAppender extends LogAppenderBase {
             return;
         }
         LongConsumer questions = this::questionAsked;
+        Runnable synced = this::synced;
         majority.add(questions);
+        syncedLog.add(synced);
         majority.rounds().add(getFollowerId(), roundBeats);
         try {
             while (isRunning()) {
@@ -168,9 +200,9 @@ final class FollowerAppender extends LogAppenderBase {
             }
         } finally {
             majority.remove(questions);
+            syncedLog.remove(synced);
             majority.rounds().remove(getFollowerId(), roundBeats);
             disconnect();
-            heartbeats.close();
             catchUp.releaseLog();
         }
     }
@@ -197,7 +229,9 @@ final class FollowerAppender extends LogAppenderBase {
             }
             open.await(heartbeatWaitMs());
             for (Frame reply = open.answer(); reply != null; reply = open.answer()) {
-                answered(RaftCall.APPEND_ENTRIES.answer(reply));
+                if (!notices.takeReply(reply)) {
+                    answered(RaftCall.APPEND_ENTRIES.answer(reply));
+                }
             }
             window.requireReplies(transport.requestTimeoutMs());
         } catch (IOException e) {
@@ -226,7 +260,13 @@ final class FollowerAppender extends LogAppenderBase {
         EntryStream open = stream;
         if (open == null) {
             open = transport.stream(getFollowerId());
-            stream = open;
+            turn.lock();
+            try {
+                stream = open;
+                notices.offer(open);
+            } finally {
+                turn.unlock();
+            }
         }
         return open;
     }
@@ -257,7 +297,7 @@ final class FollowerAppender extends LogAppenderBase {
         try {
             SnapshotInfo snapshot = window.hasEntries() ? null : shouldInstallSnapshot();
             try {
-                if (snapshot == null && !hasSent(open)) {
+                if (snapshot == null && !(sendEntries(open) && sendOthers(open))) {
                     // The log was purged meanwhile: a snapshot will be available soon.
                     QUICK_RETRY.sleep();
                 }
@@ -276,8 +316,8 @@ final class FollowerAppender extends LogAppenderBase {
         }
     }
 
-    /** Sends what is due; returns false if the log no longer has the needed entries. */
-    private boolean hasSent(EntryStream open) throws IOException {
+    /** Sends one request if it is due; returns false if the log no longer has the needed entries. */
+    private boolean sendEntries(EntryStream open) throws IOException {
         if (hasEntriesToSend()) {
             AppendEntriesRequestProto request = messages.entries(nextIndex());
             if (request == null) {
@@ -286,8 +326,13 @@ final class FollowerAppender extends LogAppenderBase {
             }
             request(open, request);
         }
+        return true;
+    }
+
+    /** Sends the heartbeats and notices that are due. */
+    private boolean sendOthers(EntryStream open) throws IOException {
         if (window.hasEntries() && heartbeats.keepAliveWaitMs() <= 0) {
-            heartbeats.sendSeparately(messages.heartbeat(null), messages::newerTerm);
+            heartbeats.sendBeside(open, messages);
         }
         if (heartbeatWaitMs() <= 0) {
             // The reply would repeat the commit index as the follower's, although that may not have synced so far.
@@ -295,11 +340,12 @@ final class FollowerAppender extends LogAppenderBase {
             roundBeats.sent(sent.nanos());
         }
         long commit = commitToAnnounce();
-        if (commit > messages.announcedIndex()) {
-            open.send(RaftCall.TELL_COMMIT, messages.heartbeat(getPrevious(nextIndex())));
+        if (isCommitDue()) {
+            // Before a reply can show that the follower has ignored it.
             messages.announced(commit);
+            open.send(RaftCall.TELL_COMMIT, messages.heartbeat(getPrevious(nextIndex())));
         }
-        return true;
+        return sendNotice(open);
     }
 
     private Sent request(EntryStream open, AppendEntriesRequestProto request) throws IOException {

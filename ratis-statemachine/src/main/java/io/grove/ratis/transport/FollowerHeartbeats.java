@@ -3,7 +3,6 @@ package io.grove.ratis.transport;
 import io.grove.ratis.transport.AppendWindow.Sent;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongFunction;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -11,7 +10,6 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.util.Timestamp;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,10 +33,7 @@ final class FollowerHeartbeats {
     /** When the last request was sent that has or will have a reply. */
     private volatile long sentNanos = Timestamp.currentTimeNanos();
 
-    // Guarded by this object.
-    private @Nullable PeerConnection idleConnection;
-    private boolean isAsking;
-    private boolean isClosed;
+    private volatile boolean isAsking;
 
     FollowerHeartbeats(LogAppender appender, SocketTransport transport, Majority majority, RoundBeats roundBeats) {
         this.appender = appender;
@@ -86,50 +81,30 @@ final class FollowerHeartbeats {
         }
     }
 
-    /** Sends a heartbeat on the second connection, unless the previous one is unanswered. Does not block. */
-    synchronized void sendSeparately(AppendEntriesRequestProto request, LongFunction<IOException> newerTerm) {
+    /**
+     * Sends a heartbeat on a second connection, unless the previous one is unanswered. Does not block. If it fails, the
+     * connection with the entries is closed: that one may be dead too, which TCP would notice much later.
+     */
+    void sendBeside(EntryStream entries, AppendMessages messages) {
+        AppendEntriesRequestProto request = messages.heartbeat(null);
         Sent sent = sending(request);
-        if (!isAsking) {
-            PeerConnection idle = idleConnection;
-            SpareLinks.onNewThread(() -> ask(idle, request, sent, newerTerm));
-            idleConnection = null;
-            isAsking = true;
+        if (isAsking) {
+            return;
         }
-    }
-
-    private void ask(
-            @Nullable PeerConnection idle,
-            AppendEntriesRequestProto request,
-            Sent sent,
-            LongFunction<IOException> newerTerm) {
-        PeerConnection open = idle;
-        boolean isUsable = false;
-        try {
-            open = idle == null ? transport.connect(follower.getId()) : idle;
-            AppendEntriesReplyProto reply = open.ask(RaftCall.APPEND_ENTRIES, request, transport.requestTimeoutMs());
-            answered(sent, reply);
-            if (reply.getResult() == AppendResult.NOT_LEADER) {
-                throw newerTerm.apply(reply.getTerm());
+        isAsking = true;
+        SpareLinks.onNewThread(() -> {
+            try {
+                AppendEntriesReplyProto reply = transport.appendEntries(request);
+                answered(sent, reply);
+                if (reply.getResult() == AppendResult.NOT_LEADER) {
+                    throw messages.newerTerm(reply.getTerm());
+                }
+            } catch (IOException e) {
+                LOG.debug("event=heartbeat_failed peer={} reason=\"{}\"", follower.getId(), e.toString());
+                transport.disconnect(follower.getId(), entries);
+            } finally {
+                isAsking = false;
             }
-            isUsable = true;
-        } catch (IOException e) {
-            LOG.debug("event=heartbeat_failed peer={} reason=\"{}\"", follower.getId(), e.toString());
-        } finally {
-            release(open, isUsable);
-        }
-    }
-
-    private synchronized void release(@Nullable PeerConnection open, boolean isUsable) {
-        isAsking = false;
-        if (isUsable && !isClosed) {
-            idleConnection = open;
-        } else if (open != null) {
-            transport.disconnect(follower.getId(), open);
-        }
-    }
-
-    synchronized void close() {
-        isClosed = true;
-        release(idleConnection, false);
+        });
     }
 }

@@ -91,6 +91,13 @@ final class GuardedServer implements RaftServerProtocol, RaftServerAsynchronousP
         return division;
     }
 
+    /** The same, if this member has a vote. */
+    RaftServer.Division askedAsVoter(RaftRpcRequestProto request) throws IOException {
+        RaftServer.Division division = asked(request);
+        admissions.requireVoter(division);
+        return division;
+    }
+
     /** This member's request for a vote, after its own vote is on the disk. */
     RequestVoteRequestProto own(RequestVoteRequestProto request) throws IOException {
         RaftRpcRequestProto head = request.getServerRequest();
@@ -292,7 +299,10 @@ final class GuardedServer implements RaftServerProtocol, RaftServerAsynchronousP
             if (request.getEntriesCount() > 0 && division.getRaftLog().getFlushIndex() < reply.getMatchIndex()) {
                 throw new IOException("entry " + reply.getMatchIndex() + " is not on the disk yet");
             }
-            return reply;
+            // Ratis replies to the first request of a term with the previous term.
+            return reply.getTerm() == term
+                    ? reply
+                    : reply.toBuilder().setTerm(term).build();
         } catch (IOException e) {
             throw new CompletionException(e);
         }
@@ -309,8 +319,7 @@ final class GuardedServer implements RaftServerProtocol, RaftServerAsynchronousP
 
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
-        RaftServer.Division division = asked(request.getServerRequest());
-        admissions.requireVoter(division);
+        RaftServer.Division division = askedAsVoter(request.getServerRequest());
         RequestVoteReplyProto reply = votes.answer(division, candidacy(division), request);
         if (reply.getServerReply().getSuccess()) {
             forceVote(request);

@@ -40,6 +40,13 @@ record RaftCall<Q extends MessageLite, A extends MessageLite>(int code, Parser<Q
     /** See {@link Standby}. The codes before are those of {@link SocketStream} and {@link Handshake}. */
     static final RaftCall<Empty, Int32Value> STAND_BY = new RaftCall<>(10, Empty.parser(), Int32Value.parser());
 
+    /** Asks whether a follower understands {@link #TELL_SYNCED}. */
+    static final RaftCall<Empty, Empty> OFFER_SYNCED = new RaftCall<>(11, Empty.parser(), Empty.parser());
+
+    /** Sends the leader's synced index in place of the commit index, see {@link EarlyCommit}. It has no answer. */
+    static final RaftCall<AppendEntriesRequestProto, Empty> TELL_SYNCED =
+            new RaftCall<>(12, AppendEntriesRequestProto.parser(), Empty.parser());
+
     /** Parses the answer; throws an exception if it reports a failure. */
     A answer(Frame frame) throws IOException {
         return answers.parseFrom(frame.answer());

@@ -67,10 +67,11 @@ final class SocketTransport implements RaftServerRpc, MemberStreams {
         this.type = type;
         this.settings = settings;
         this.server = server;
+        EarlyCommit committing = new EarlyCommit(answers, server);
         this.calls = new CallServer(
                 request -> request.code() == RaftCall.STAND_BY.code()
                         ? standby.answer().thenApply(Int32Value::of)
-                        : answers.answer(request),
+                        : committing.answer(request),
                 settings);
         this.dialer = new Dialer(settings.security(), settings.requestTimeoutMs());
         this.handshake = new Handshake(settings.recognition());

@@ -18,6 +18,7 @@ import org.apache.ratis.conf.Parameters;
  * @param admission supplies this member's admission number, or {@link Admissions#UNKNOWN}
  * @param recognition decides about the other side of each connection
  * @param majority receives the answers of followers
+ * @param syncedLog what this member announces for early commits
  * @param route further names of the other members
  */
 public record TransportSettings(
@@ -30,6 +31,7 @@ public record TransportSettings(
         LongSupplier admission,
         Recognition recognition,
         Majority majority,
+        SyncedLog syncedLog,
         PeerRoute route) {
     private static final String KEY = "grove.transport";
 

@@ -11,6 +11,7 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
 
 /** A connection to a member, for a test that plays another one. */
 public final class PeerLine implements AutoCloseable {
@@ -33,6 +34,17 @@ public final class PeerLine implements AutoCloseable {
 
     public AppendEntriesReplyProto append(AppendEntriesRequestProto request) throws IOException {
         return connection.ask(RaftCall.APPEND_ENTRIES, request, TIMEOUT_MS);
+    }
+
+    /** Does not wait for the reply, so the line is of no further use. */
+    public void send(AppendEntriesRequestProto request) throws IOException {
+        connection.link().out().write(Frame.encode(RaftCall.APPEND_ENTRIES.code(), request));
+    }
+
+    /** Returns when the member has handled the notice. */
+    public void tellSynced(AppendEntriesRequestProto notice) throws IOException {
+        connection.link().out().write(Frame.encode(RaftCall.TELL_SYNCED.code(), notice));
+        connection.ask(RaftCall.OFFER_SYNCED, Empty.getDefaultInstance(), TIMEOUT_MS);
     }
 
     public RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {

@@ -63,6 +63,7 @@ class TransportTest {
                         () -> Admissions.UNKNOWN,
                         FixedSelf.anyOf("n1"),
                         new Majority(),
+                        new SyncedLog(true),
                         PeerRoute.NONE));
         started.start();
         return started;

@@ -333,6 +333,11 @@ public final class Settings {
             "Lower bound of the random election timeout: the time without a leader before an election starts."));
     public static final Setting<Long> ELECTION_TIMEOUT_MAX = ROWS.add(
             duration("election.timeout.max", "800ms", 50, 60_000, "Upper bound of the random election timeout."));
+    public static final Setting<Boolean> EARLY_COMMIT = ROWS.add(yesOrNo(
+            "early.commit",
+            "true",
+            "While this member leads two or three voters, followers [commit in one round"
+                    + " trip](../internals/replication.md#early-commit) instead of two."));
     public static final Setting<String> PEER_ROUTE = ROWS.add(matching(
             "peer.route",
             "",

@@ -105,7 +105,8 @@ public final class MemberCore {
                 new CostlyReads.Limits(config.get(Settings.CHEAP_READ_MAX), config.get(Settings.READ_COST_MAX));
         duties = new LeaderDuties(
                 self, members, this::proposeForEnsemble, this::isTermCurrent, clock, ports.ticker(), config);
-        ReadRounds rounds = new ReadRounds(state, writes, new ReadPoints(duties.expirer()), ports.scheduler(), ports.ticker());
+        ReadRounds rounds =
+                new ReadRounds(state, writes, new ReadPoints(duties.expirer()), ports.scheduler(), ports.ticker());
         reads = new ReadPath(
                 roots,
                 new ReadGate(state, rounds, contact, writes.forwarder(), ports.scheduler()),

@@ -124,7 +124,12 @@ public final class ProposalBatcher {
      * @param scheduler ends the wait of a command for a second one; null if none may wait
      */
     public ProposalBatcher(
-            LogClock clock, Ticker ticker, StateGate gate, Executor executor, @Nullable Scheduler scheduler, Limits limits) {
+            LogClock clock,
+            Ticker ticker,
+            StateGate gate,
+            Executor executor,
+            @Nullable Scheduler scheduler,
+            Limits limits) {
         this.clock = clock;
         this.ticker = ticker;
         this.gate = gate;

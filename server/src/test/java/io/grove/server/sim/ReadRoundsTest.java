@@ -97,6 +97,24 @@ class ReadRoundsTest {
     }
 
     @Test
+    void aReadDoesNotWaitForAnEarlierRoundWhenMembersAreApart() {
+        SimNode follower = node(false);
+        CompletableFuture<Answer> measured = sync(follower);
+        ensemble.time.advance(SOON_MS);
+        assertThat(measured).isDone();
+        ensemble.peers.deaf().add(follower.id());
+        CompletableFuture<Answer> early = sync(follower);
+        ensemble.time.advance(20);
+        ensemble.peers.heal();
+
+        CompletableFuture<Answer> late = sync(follower);
+        ensemble.time.advance(20);
+
+        assertThat(late).isDone();
+        assertThat(early).isNotDone();
+    }
+
+    @Test
     void aFollowerWaitsUntilItHasAppliedWhatTheLeaderNames() {
         SimNode follower = node(false);
         ensemble.log.stall(follower.id());

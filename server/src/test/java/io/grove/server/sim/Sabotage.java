@@ -57,6 +57,11 @@ class Sabotage {
         return false;
     }
 
+    /** Whether a leader forgets that followers commit before it. */
+    boolean readsAtItsCommitIndex() {
+        return false;
+    }
+
     /** The answer of a member to a call without a session; empty when it is lost. */
     Optional<Answer> answered(Answer answer) {
         return Optional.of(answer);

@@ -68,6 +68,7 @@ class SabotageTest {
         ALL.put("everything is answered", SilentEnd::new);
         ALL.put("LINEARIZABLE_READ", StaleReads::new);
         ALL.put("[LINEARIZABLE_READ", TrustedRole::new);
+        ALL.put("LINEARIZABLE_READ]", LeadersCommitIndex::new);
         ALL.put("SYNC", SkippedSync::new);
         ALL.put("MONOTONIC_READS", OldHandshakes::new);
         ALL.put("NO_MISSED_EVENT", () -> frames(OutboundFrame.Events.class, frame -> List.of()));
@@ -198,6 +199,14 @@ class SabotageTest {
     private static final class TrustedRole extends Sabotage {
         @Override
         boolean trustsItsRole() {
+            return true;
+        }
+    }
+
+    /** Reads wait only for what the leader itself has committed. */
+    private static final class LeadersCommitIndex extends Sabotage {
+        @Override
+        boolean readsAtItsCommitIndex() {
             return true;
         }
     }

@@ -26,6 +26,8 @@ final class SimRun {
     private static final int RUN_MS = 4_000;
     private static final int FAULT_PERIOD_MS = 700;
     private static final int SETTLE_MS = 14_000;
+    /** Between the members, for every third seed. */
+    private static final int ROUND_TRIP_MS = 40;
 
     private final SimEnsemble ensemble;
     private final Nemesis nemesis;
@@ -37,6 +39,7 @@ final class SimRun {
     private SimRun(long seed, Sabotage sabotage, boolean hasTenants) {
         ensemble = new SimEnsemble(seed, SimBounds.of(seed));
         ensemble.oracle.sabotage = sabotage;
+        ensemble.log.roundTripMs(seed % 3 == 0 ? ROUND_TRIP_MS : 0);
         tenants = hasTenants ? new SimTenants(ensemble) : null;
         nemesis = new Nemesis(ensemble);
         for (int i = 0; i < CLIENTS; i++) {

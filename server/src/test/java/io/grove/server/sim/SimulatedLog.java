@@ -60,6 +60,9 @@ public final class SimulatedLog {
     private long term;
     private double lossProbability;
     private long commitDelayMs;
+    private int roundTripMs;
+    /** The number of entries that the leader knows to be committed. */
+    private int leaderCommitted;
 
     SimulatedLog(SimTime time, Random random, Oracle oracle) {
         this.time = time;
@@ -119,6 +122,18 @@ public final class SimulatedLog {
         commitDelayMs = delayMs;
     }
 
+    /**
+     * From now on the members are this far apart, with jitter. Followers commit early, so the leader learns of each
+     * commit after them.
+     */
+    void roundTripMs(int delayMs) {
+        roundTripMs = delayMs;
+    }
+
+    private long oneWayMs() {
+        return roundTripMs == 0 ? 0 : roundTripMs / 2 + random.nextInt(roundTripMs);
+    }
+
     /** The leader is gone, as the others see it: some first part of its entries in flight is committed nevertheless. */
     void dropLeader() {
         Replica old = leader;
@@ -126,6 +141,9 @@ public final class SimulatedLog {
             return;
         }
         leader = null;
+        if (roundTripMs > 0) {
+            old.scheduleApply();
+        }
         int kept = old.inFlight.isEmpty() ? 0 : random.nextInt(old.inFlight.size() + 1);
         for (int i = 0; i < kept; i++) {
             Proposal proposal = old.inFlight.removeFirst();
@@ -150,6 +168,7 @@ public final class SimulatedLog {
         leader = elected;
         term++;
         elected.readyAtIndex = committed.size();
+        leaderCommitted = committed.size();
         announce();
         elected.scheduleApply();
     }
@@ -235,9 +254,17 @@ public final class SimulatedLog {
         committed.add(LogCodec.encode(proposal.batch));
         oracle.committed(proposal.batch);
         proposal.index = committed.size();
-        for (Replica replica : replicas) {
-            replica.scheduleApply();
+        if (roundTripMs == 0) {
+            acknowledged(proposal.index);
+        } else {
+            replicas.forEach(Replica::scheduleApply);
+            time.schedule(() -> acknowledged(proposal.index), oneWayMs());
         }
+    }
+
+    private void acknowledged(int index) {
+        leaderCommitted = Math.max(leaderCommitted, index);
+        replicas.forEach(Replica::scheduleApply);
     }
 
     /** Why a replica takes no part. */
@@ -336,7 +363,7 @@ public final class SimulatedLog {
                 return proposal.future;
             }
             inFlight.addLast(proposal);
-            lastCommitMs = Math.max(lastCommitMs, time.nowMs() + commitDelayMs + 1 + random.nextInt(8));
+            lastCommitMs = Math.max(lastCommitMs, time.nowMs() + commitDelayMs + oneWayMs() + 1 + random.nextInt(8));
             time.schedule(this::commitNext, lastCommitMs - time.nowMs());
             if (random.nextDouble() < lossProbability) {
                 // It is logged, but its proposer believes the contrary.
@@ -376,7 +403,7 @@ public final class SimulatedLog {
             if (isAbsent()) {
                 return;
             }
-            if (appliedIndex < committed.size()) {
+            if (appliedIndex < commitIndex()) {
                 apply(committed.get(appliedIndex));
                 appliedIndex++;
                 if (random.nextInt(SNAPSHOT_ENTRIES) == 0) {
@@ -389,9 +416,13 @@ public final class SimulatedLog {
             if (leader == this && appliedIndex >= readyAtIndex && !known.isReadyHere()) {
                 announce();
             }
-            if (appliedIndex < committed.size()) {
+            if (appliedIndex < commitIndex()) {
                 scheduleApply();
             }
+        }
+
+        private int commitIndex() {
+            return leader == this ? leaderCommitted : committed.size();
         }
 
         private void apply(byte[] entry) {
@@ -467,7 +498,8 @@ public final class SimulatedLog {
         /** A deposed leader knows only what it has applied; the others may have applied more than the leader. */
         @Override
         public void findReadPoint(long askedTerm, @Nullable Witness witness, LongConsumer found) {
-            int index = leader == this ? committed.size() : appliedIndex;
+            int visible = oracle.sabotage.readsAtItsCommitIndex() ? leaderCommitted : committed.size();
+            int index = leader == this ? visible : appliedIndex;
             Runnable confirmed = () -> whenApplied(index, found);
             if (witness != null && witness.term() == term && askedTerm == term && leader == this) {
                 confirmed.run();

@@ -32,10 +32,13 @@ class ProposalBatcherTest {
     private static final int BYTES_MAX = 350_000;
 
     private final SimTime time = new SimTime();
+    /** Measures the time that entries spend in the log. It stands still as on one fast machine. */
+    private final SimTime latency = new SimTime();
+
     private final HeldLog log = new HeldLog();
     private final ProposalBatcher batcher = new ProposalBatcher(
             new LogClock(time),
-            time,
+            latency,
             new StateGate(() -> MachineState.EMPTY, new StateLimit(Long.MAX_VALUE), new BootstrapPolicy("")),
             time,
             time,
@@ -47,6 +50,20 @@ class ProposalBatcherTest {
         batcher.lead(log);
         submit(1);
         assertThat(log.numbers()).containsExactly(List.of(1L));
+    }
+
+    @Test
+    void commandsDoNotWaitForEachOtherWhenMembersAreApart() {
+        batcher.lead(log);
+        submit(1);
+        latency.advance(20);
+        log.complete(0);
+
+        for (int number = 2; number <= 10; number++) {
+            submit(number);
+            assertThat(batcher.queueSize()).isZero();
+        }
+        assertThat(batcher.inFlight()).isEqualTo(9);
     }
 
     /** Without the executor, which runs only when the time advances. */

@@ -1,0 +1,105 @@
+package io.grove.ratis.transport;
+
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets a follower commit an entry as soon as it and the leader have synced it, if the two are a majority. This is the
+ * leader's commit rule, evaluated at the follower; {@code docs/internals/replication.md} has the safety argument. Ratis
+ * receives the result as the heartbeat that the leader would send one round trip later. Thread-safe.
+ */
+final class EarlyCommit implements CallServer.Answers {
+    private static final Logger LOG = LoggerFactory.getLogger(EarlyCommit.class);
+
+    private final CallServer.Answers answers;
+    private final GuardedServer server;
+    private final AtomicReference<TermIndex> acknowledged = new AtomicReference<>(TermIndex.valueOf(0, 0));
+
+    /** The newest {@link RaftCall#TELL_SYNCED}. An older one that replaces it only delays a commit. */
+    private volatile @Nullable AppendEntriesRequestProto notice;
+
+    /** Passes other requests on, and observes the replies to appends. */
+    EarlyCommit(CallServer.Answers answers, GuardedServer server) {
+        this.answers = answers;
+        this.server = server;
+    }
+
+    /** Whether these two members are a majority of a member list that is not joint. */
+    static boolean isMajority(RaftConfiguration list, RaftPeerId leader, RaftPeerId follower) {
+        return list.getCurrentPeers().size() <= 3
+                && list.getPreviousPeers().isEmpty()
+                && list.getPeer(leader, RaftPeerRole.FOLLOWER) != null
+                && list.getPeer(follower, RaftPeerRole.FOLLOWER) != null;
+    }
+
+    @Override
+    public CompletableFuture<? extends MessageLite> answer(Frame request) throws IOException {
+        if (request.code() == RaftCall.TELL_SYNCED.code()) {
+            notice = RaftCall.TELL_SYNCED.requests().parseFrom(request.body());
+            commit();
+        }
+        if (request.code() == RaftCall.TELL_SYNCED.code() || request.code() == RaftCall.OFFER_SYNCED.code()) {
+            return CompletableFuture.completedFuture(Empty.getDefaultInstance());
+        }
+        CompletableFuture<? extends MessageLite> answer = answers.answer(request);
+        CompletableFuture<Void> unused = answer.thenAccept(this::answered);
+        return answer;
+    }
+
+    private void answered(MessageLite answer) {
+        if (answer instanceof AppendEntriesReplyProto reply
+                && reply.getResult() == AppendResult.SUCCESS
+                && !reply.getIsHearbeat()) {
+            acknowledged.accumulateAndGet(
+                    TermIndex.valueOf(reply.getTerm(), reply.getMatchIndex()),
+                    (one, other) -> one.compareTo(other) < 0 ? other : one);
+            commit();
+        }
+    }
+
+    private void commit() {
+        AppendEntriesRequestProto synced = notice;
+        TermIndex own = acknowledged.get();
+        if (synced == null || synced.getLeaderTerm() != own.getTerm()) {
+            return;
+        }
+        TermIndex entry = TermIndex.valueOf(own.getTerm(), Math.min(own.getIndex(), synced.getLeaderCommit()));
+        try {
+            RaftServer.Division division = server.askedAsVoter(synced.getServerRequest());
+            RaftPeerId leader = RaftPeerId.valueOf(synced.getServerRequest().getRequestorId());
+            // The log is read before the list: Ratis adopts a list before it appends the entry.
+            if (entry.getIndex() > division.getRaftLog().getLastCommittedIndex()
+                    && division.getRaftLog().contains(entry)
+                    && isCommittedMajority(division, leader)) {
+                // Ratis rejects this if the term has ended, in which case the list may be another leader's.
+                CompletableFuture<?> unused = server.appendEntriesAsync(synced.toBuilder()
+                        .setPreviousLog(entry.toProto())
+                        .setLeaderCommit(entry.getIndex())
+                        .build());
+            }
+        } catch (IOException | RuntimeException e) {
+            // The leader's next heartbeat has the commit index.
+            LOG.debug("event=early_commit_skipped reason=\"{}\"", e.toString());
+        }
+    }
+
+    private static boolean isCommittedMajority(RaftServer.Division follower, RaftPeerId leader) {
+        RaftConfiguration list = follower.getRaftConf();
+        return list.getLogEntryIndex() <= follower.getRaftLog().getLastCommittedIndex()
+                && isMajority(list, leader, follower.getId());
+    }
+}

@@ -1,0 +1,89 @@
+package io.grove.ratis.transport;
+
+import java.io.IOException;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
+
+/**
+ * Tells one follower how far the leader's log is synced, if the follower can use that for an {@link EarlyCommit}. Takes
+ * no lock of the log. Thread-safe, if one thread at a time sends, and one reads the connection.
+ */
+final class SyncNotices {
+    private final LogAppender appender;
+    private final AppendMessages messages;
+    private final SyncedLog log;
+
+    /** The header and term of all notices. */
+    private AppendEntriesRequestProto template = AppendEntriesRequestProto.getDefaultInstance();
+
+    private boolean isOffered;
+    private volatile boolean isAccepted;
+    private volatile long sentIndex = RaftLog.INVALID_LOG_INDEX;
+
+    SyncNotices(LogAppender appender, AppendMessages messages, SyncedLog log) {
+        this.appender = appender;
+        this.messages = messages;
+        this.log = log;
+    }
+
+    /** Must precede all other requests on a new connection. Earlier versions reject the offer. */
+    void offer(EntryStream open) throws IOException {
+        isAccepted = false;
+        sentIndex = RaftLog.INVALID_LOG_INDEX;
+        isOffered = log.isEnabled();
+        if (isOffered) {
+            template = messages.heartbeat(null).toBuilder().clearCommitInfos().build();
+            open.send(RaftCall.OFFER_SYNCED, Empty.getDefaultInstance());
+        }
+    }
+
+    /** Returns whether this reply was the one to the offer. */
+    boolean takeReply(Frame reply) {
+        if (!isOffered) {
+            return false;
+        }
+        isOffered = false;
+        isAccepted = reply.code() == Frame.ANSWER;
+        return true;
+    }
+
+    /** Whether the follower commits up to this index without a commit notice. */
+    boolean covers(long index) {
+        return index <= sentIndex && isUseful();
+    }
+
+    /** Whether a notice is due, given the last entry that was sent. */
+    boolean isDue(long lastIndex) {
+        long index = Math.min(lastIndex, appender.getRaftLog().getFlushIndex());
+        return index > sentIndex && index > messages.announcedIndex() && isUseful();
+    }
+
+    /** The follower must know that the member list is committed. Each term starts with one. */
+    private boolean isUseful() {
+        RaftServer.Division leader = appender.getServer();
+        RaftConfiguration list = leader.getRaftConf();
+        return isAccepted
+                && leader.getInfo().isLeaderReady()
+                && list.getLogEntryIndex()
+                        <= Math.min(
+                                messages.announcedIndex(),
+                                appender.getFollower().getCommitIndex())
+                && EarlyCommit.isMajority(list, leader.getId(), appender.getFollowerId());
+    }
+
+    void sendIfDue(EntryStream open, long lastIndex) throws IOException {
+        if (isDue(lastIndex)) {
+            long index = log.announce(appender.getServer(), template.getLeaderTerm(), lastIndex);
+            if (index > sentIndex) {
+                sentIndex = index;
+                open.send(
+                        RaftCall.TELL_SYNCED,
+                        template.toBuilder().setLeaderCommit(index).build());
+            }
+        }
+    }
+}

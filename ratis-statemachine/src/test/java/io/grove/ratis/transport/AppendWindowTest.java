@@ -1,0 +1,84 @@
+package io.grove.ratis.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.grove.ratis.transport.AppendWindow.Sent;
+import org.apache.ratis.util.Timestamp;
+import org.junit.jupiter.api.Test;
+
+class AppendWindowTest {
+    private final AppendWindow window = new AppendWindow();
+    private long callId;
+
+    @Test
+    void oneRequestProbesUntilItIsAccepted() {
+        Sent rejected = send(1, 100, 0);
+        assertThat(window.hasRoomForEntries()).isFalse();
+        window.remove(rejected, false);
+
+        Sent accepted = send(1, 100, 0);
+        assertThat(window.hasRoomForEntries()).isFalse();
+        window.remove(accepted, true);
+
+        send(3, 100, 0);
+        assertThat(window.hasRoomForEntries()).isTrue();
+        assertThat(window.nextIndex()).isEqualTo(13);
+    }
+
+    @Test
+    void isLimitedByCountAndByBytes() {
+        window.remove(send(1, 100, 0), true);
+        assertThat(fill(100)).isEqualTo(AppendWindow.REQUESTS_MAX);
+
+        window.clear();
+        window.remove(send(1, 100, 0), true);
+        assertThat(fill(AppendWindow.BYTES_MAX / 4)).isEqualTo(4);
+    }
+
+    @Test
+    void aLateAcceptanceDoesNotUndoARejection() {
+        window.remove(send(1, 100, 0), true);
+        Sent first = send(1, 100, 0);
+        Sent second = send(1, 100, 0);
+        Sent third = send(1, 100, 0);
+
+        window.remove(second, false);
+        window.remove(first, true);
+
+        assertThat(window.hasRoomForEntries()).isFalse();
+        window.remove(third, false);
+        assertThat(window.hasRoomForEntries()).isTrue();
+    }
+
+    @Test
+    void aHeartbeatMayWaitBehindEntriesButNotAlone() {
+        Sent entries = send(1, 100, 30_000);
+        Sent heartbeat = send(0, 100, 30_000);
+        assertThatCode(() -> window.requireReplies(2_000)).doesNotThrowAnyException();
+
+        window.remove(entries, true);
+        assertThatThrownBy(() -> window.requireReplies(2_000)).hasMessageContaining("no answer within");
+
+        window.clear();
+        assertThat(window.find(heartbeat.callId())).isNull();
+        send(1, 100, 61_000);
+        assertThatThrownBy(() -> window.requireReplies(2_000)).hasMessageContaining("no answer within");
+    }
+
+    private int fill(long bytes) {
+        int count = 0;
+        for (; window.hasRoomForEntries() && count < 1_000; count++) {
+            send(1, bytes, 0);
+        }
+        return count;
+    }
+
+    private Sent send(int count, long bytes, long ageMs) {
+        Sent sent =
+                new Sent(++callId, 1, 10, count, bytes, Timestamp.currentTime().addTimeMs(-ageMs), 0);
+        window.add(sent);
+        return sent;
+    }
+}
