@@ -232,7 +232,7 @@ public final class ReadRounds {
         round.waiters.clear();
         waiters.forEach(waiter -> waiter.then.accept(zxid));
         underWay.remove(round.number);
-        depth.record(ticker.nanos() - round.startNanos, round.isAlone);
+        depth.record(round.startNanos, ticker.nanos(), round.isAlone);
         return takeGathered();
     }
 

@@ -7,8 +7,10 @@ import java.util.concurrent.TimeUnit;
  * exchange is mostly CPU time, and it pays to batch the next requests until it ends. Between zones it is mostly network
  * and disk latency, and the next requests should not wait.
  *
- * <p>The depth follows the shortest recent exchange. Only exchanges that began alone age that minimum: otherwise an
- * overloaded member would take its own queue for distance, and stop batching. Not thread-safe.
+ * <p>The depth follows the shortest exchange of the last two periods. A period lasts for seconds, and until several
+ * exchanges have begun alone: otherwise a busy member would take its own queue for distance, and stop batching. The
+ * depth shrinks while exchanges take longer than the shortest, which shows that a CPU or disk is the limit. Not
+ * thread-safe.
  */
 public final class PipelineDepth {
     public static final int MAX = 64;
@@ -19,22 +21,34 @@ public final class PipelineDepth {
     /** Roughly the CPU time of an exchange on all members together. */
     private static final long SPACING_NANOS = TimeUnit.MICROSECONDS.toNanos(250);
 
-    private static final int SAMPLES_PER_PERIOD = 8;
+    private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final int ALONE_PER_PERIOD = 8;
+    private static final int AVERAGED_SAMPLES = 16;
 
     private long shortestNanos = Long.MAX_VALUE;
     private long shortestBeforeNanos = Long.MAX_VALUE;
-    private int samples;
+    private long averageNanos;
+    private long periodStartNanos;
+    private int alone;
     private int depth;
 
     /** An exchange has ended; {@code wasAlone} says whether no other was in flight when it began. */
-    public void record(long nanos, boolean wasAlone) {
-        if (wasAlone && ++samples == SAMPLES_PER_PERIOD) {
-            samples = 0;
+    public void record(long startNanos, long endNanos, boolean wasAlone) {
+        long nanos = endNanos - startNanos;
+        if (shortestNanos == Long.MAX_VALUE) {
+            averageNanos = nanos;
+            periodStartNanos = startNanos;
+        }
+        if (wasAlone && ++alone >= ALONE_PER_PERIOD && endNanos - periodStartNanos >= PERIOD_NANOS) {
+            alone = 0;
+            periodStartNanos = endNanos;
             shortestBeforeNanos = shortestNanos;
             shortestNanos = Long.MAX_VALUE;
         }
         shortestNanos = Math.min(shortestNanos, nanos);
-        long waitingNanos = Math.min(shortestNanos, shortestBeforeNanos) - LOCAL_NANOS;
+        averageNanos += (nanos - averageNanos) / AVERAGED_SAMPLES;
+        long baseNanos = Math.min(shortestNanos, shortestBeforeNanos);
+        long waitingNanos = baseNanos - LOCAL_NANOS - Math.max(0, averageNanos - baseNanos) / 2;
         depth = (int) Math.max(0, Math.min(MAX, waitingNanos / SPACING_NANOS));
     }
 

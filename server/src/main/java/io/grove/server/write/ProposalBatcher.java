@@ -321,7 +321,7 @@ public final class ProposalBatcher {
         boolean schedule;
         synchronized (this) {
             if (failure == null) {
-                depth.record(ticker.nanos() - proposal.startNanos(), proposal.isAlone());
+                depth.record(proposal.startNanos(), ticker.nanos(), proposal.isAlone());
             }
             if (proposal.reign() == reigns) {
                 inFlight--;
