@@ -70,7 +70,7 @@ final class LatencyPlot {
         }
     }
 
-    /** The points of a system are added by ascending rates. */
+    /** The points of a system are added in the order of their rates. */
     void add(String system, Point point) {
         lines.computeIfAbsent(system, none -> new ArrayList<>()).add(point);
     }

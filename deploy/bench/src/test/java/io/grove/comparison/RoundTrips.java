@@ -3,6 +3,7 @@ package io.grove.comparison;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,7 +26,10 @@ record RoundTrips(
             ComparedWorkload.GET_LINEARIZABLE_9X1,
             ComparedWorkload.LOCK_8);
 
-    private static final List<Integer> PLOTTED_MS = List.of(1, 2, 5, 10, 20, 50);
+    private static final List<Integer> PLOTTED_MS = List.of(50, 20, 10, 5, 2, 1);
+
+    /** Grove adapts to a shorter distance at once, and to a longer one within this time. */
+    private static final Duration ADAPTATION = Duration.ofSeconds(11);
 
     @Override
     public List<ComparedWorkload> workloads() {
@@ -41,7 +45,10 @@ record RoundTrips(
                     .formatted(plot.get().getFileName()));
         }
         long failures = 0;
-        for (int ms : timesMs) {
+        List<Integer> descending =
+                timesMs.stream().sorted(Comparator.reverseOrder()).toList();
+        adapt(ensembles, descending.get(0));
+        for (int ms : descending) {
             network.setRoundTrip(Duration.ofMillis(ms));
             ComparisonTable table = new ClosedLoops(loads, rounds).measure(ensembles);
             text.append("**RTT %d ms**\n\n%s\n".formatted(ms, table.withMedians()));
@@ -50,12 +57,28 @@ record RoundTrips(
         return text + "Medians of %s. %d operations failed.".formatted(rounds, failures);
     }
 
+    private void adapt(Ensembles ensembles, int ms) throws Exception {
+        network.setRoundTrip(Duration.ofMillis(ms));
+        for (ComparedSystem system : ensembles.all()) {
+            if (ms > 0 && system instanceof GroveSystem) {
+                Clients.loaded(
+                        system,
+                        ComparedWorkload.SET_1X1,
+                        writes -> Clients.loaded(
+                                system,
+                                ComparedWorkload.GET_LINEARIZABLE_9X1,
+                                reads -> Clients.pass(reads, ADAPTATION)));
+            }
+        }
+    }
+
     private String picture(Ensembles ensembles) throws Exception {
         LatencyPlot picture = new LatencyPlot(
                 "Write latency by round-trip time",
                 "round-trip time between members, ms",
                 "Nine sequential writers, three at each member. Both axes are logarithmic.");
         ClosedLoops loops = new ClosedLoops(loads, rounds);
+        adapt(ensembles, PLOTTED_MS.get(0));
         for (int ms : PLOTTED_MS) {
             network.setRoundTrip(Duration.ofMillis(ms));
             for (ComparedSystem system : ensembles.all()) {
