@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 final class AppendMessages {
     /** Several requests fit into the window, so the follower syncs one while the next is on its way. */
-    private static final long REQUEST_BYTES_MAX = AppendWindow.BYTES_MAX / 8;
+    private static final long REQUEST_BYTES_MAX = AppendWindow.BYTES_MAX / 4;
 
     private static final Logger LOG = LoggerFactory.getLogger(AppendMessages.class);
 

@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class AppendWindow {
     static final int REQUESTS_MAX = 64;
-    static final long BYTES_MAX = 8 << 20;
+
+    /** As much as the largest TCP send buffer that Linux uses by default. */
+    static final long BYTES_MAX = 4 << 20;
+
     static final int HEARTBEATS_MAX = 256;
 
     /** After this time, entries are sent again to a follower whose disk stalls. */

@@ -2,7 +2,6 @@ package io.grove.ratis.transport;
 
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -27,7 +26,7 @@ final class EarlyCommit implements CallServer.Answers {
 
     private final CallServer.Answers answers;
     private final GuardedServer server;
-    private final AtomicReference<TermIndex> acknowledged = new AtomicReference<>(TermIndex.valueOf(0, 0));
+    private volatile TermIndex acknowledged = TermIndex.valueOf(0, 0);
 
     /** The newest {@link RaftCall#TELL_SYNCED}. An older one that replaces it only delays a commit. */
     private volatile @Nullable AppendEntriesRequestProto notice;
@@ -64,16 +63,17 @@ final class EarlyCommit implements CallServer.Answers {
         if (answer instanceof AppendEntriesReplyProto reply
                 && reply.getResult() == AppendResult.SUCCESS
                 && !reply.getIsHearbeat()) {
-            acknowledged.accumulateAndGet(
-                    TermIndex.valueOf(reply.getTerm(), reply.getMatchIndex()),
-                    (one, other) -> one.compareTo(other) < 0 ? other : one);
+            TermIndex last = TermIndex.valueOf(reply.getTerm(), reply.getMatchIndex());
+            synchronized (this) {
+                acknowledged = acknowledged.compareTo(last) < 0 ? last : acknowledged;
+            }
             commit();
         }
     }
 
     private void commit() {
         AppendEntriesRequestProto synced = notice;
-        TermIndex own = acknowledged.get();
+        TermIndex own = acknowledged;
         if (synced == null || synced.getLeaderTerm() != own.getTerm()) {
             return;
         }
@@ -83,6 +83,7 @@ final class EarlyCommit implements CallServer.Answers {
             RaftPeerId leader = RaftPeerId.valueOf(synced.getServerRequest().getRequestorId());
             // The log is read before the list: Ratis adopts a list before it appends the entry.
             if (entry.getIndex() > division.getRaftLog().getLastCommittedIndex()
+                    && division.getInfo().isAlive()
                     && division.getRaftLog().contains(entry)
                     && isCommittedMajority(division, leader)) {
                 // Ratis rejects this if the term has ended, in which case the list may be another leader's.

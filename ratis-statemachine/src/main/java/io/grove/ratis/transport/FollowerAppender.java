@@ -332,10 +332,10 @@ final class FollowerAppender extends LogAppenderBase {
     /** Sends the heartbeats and notices that are due. */
     private boolean sendOthers(EntryStream open) throws IOException {
         if (window.hasEntries() && heartbeats.keepAliveWaitMs() <= 0) {
-            heartbeats.sendBeside(open, messages);
+            heartbeats.sendBeside(open, messages.heartbeat(null));
         }
         if (heartbeatWaitMs() <= 0) {
-            // The reply would repeat the commit index as the follower's, although that may not have synced so far.
+            // No commit index follows unanswered entries: the reply would report it as reached before their fsync.
             Sent sent = request(open, messages.heartbeat(window.hasEntries() ? null : getPrevious(nextIndex())));
             roundBeats.sent(sent.nanos());
         }

@@ -4,7 +4,6 @@ import io.grove.ratis.transport.AppendWindow.Sent;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.leader.FollowerInfo;
@@ -82,11 +81,10 @@ final class FollowerHeartbeats {
     }
 
     /**
-     * Sends a heartbeat on a second connection, unless the previous one is unanswered. Does not block. If it fails, the
-     * connection with the entries is closed: that one may be dead too, which TCP would notice much later.
+     * Sends a heartbeat on a second connection, unless the previous one is unanswered. Does not block. If it fails or
+     * is rejected, the connection with the entries is replaced: that one may be dead, which TCP notices much later.
      */
-    void sendBeside(EntryStream entries, AppendMessages messages) {
-        AppendEntriesRequestProto request = messages.heartbeat(null);
+    void sendBeside(EntryStream entries, AppendEntriesRequestProto request) {
         Sent sent = sending(request);
         if (isAsking) {
             return;
@@ -96,8 +94,8 @@ final class FollowerHeartbeats {
             try {
                 AppendEntriesReplyProto reply = transport.appendEntries(request);
                 answered(sent, reply);
-                if (reply.getResult() == AppendResult.NOT_LEADER) {
-                    throw messages.newerTerm(reply.getTerm());
+                if (reply.getTerm() > sent.term()) {
+                    throw new IOException("it is in term " + reply.getTerm());
                 }
             } catch (IOException e) {
                 LOG.debug("event=heartbeat_failed peer={} reason=\"{}\"", follower.getId(), e.toString());

@@ -2,7 +2,6 @@ package io.grove.ratis.transport;
 
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -14,7 +13,7 @@ import org.apache.ratis.server.raftlog.RaftLog;
 public final class SyncedLog {
     private final boolean isEnabled;
     private final Set<Runnable> listeners = ConcurrentHashMap.newKeySet();
-    private final AtomicReference<TermIndex> announced = new AtomicReference<>(TermIndex.valueOf(0, 0));
+    private volatile TermIndex announced = TermIndex.valueOf(0, 0);
 
     /** A leader announces nothing unless early commits are enabled. */
     public SyncedLog(boolean isEnabled) {
@@ -24,7 +23,7 @@ public final class SyncedLog {
     /** An index that includes every entry that any member treats as committed, for a ready leader of this term. */
     public long visibleIndex(RaftServer.Division leader, long term) {
         long committed = leader.getRaftLog().getLastCommittedIndex();
-        TermIndex newest = announced.get();
+        TermIndex newest = announced;
         return newest.getTerm() == term ? Math.max(committed, newest.getIndex()) : committed;
     }
 
@@ -38,14 +37,14 @@ public final class SyncedLog {
      *
      * @return the index that may be announced; {@link RaftLog#INVALID_LOG_INDEX} if the term is over
      */
-    long announce(RaftServer.Division leader, long term, long limit) {
+    synchronized long announce(RaftServer.Division leader, long term, long limit) {
         TermIndex synced =
                 TermIndex.valueOf(term, Math.min(limit, leader.getRaftLog().getFlushIndex()));
         // Read after the index, which in a later term may describe the entries of another leader.
         if (leader.getInfo().getCurrentTerm() != term) {
             return RaftLog.INVALID_LOG_INDEX;
         }
-        announced.accumulateAndGet(synced, (one, other) -> one.compareTo(other) < 0 ? other : one);
+        announced = announced.compareTo(synced) < 0 ? synced : announced;
         return synced.getIndex();
     }
 
