@@ -42,4 +42,10 @@ record Mark(String digits) {
         return Processes.file(pid, "limits").contains(digits)
                 || Processes.file(pid, "environ").contains(digits);
     }
+
+    /** Also true for a process that shows no environment, as during exec. */
+    boolean mayBeOn(long pid) {
+        String environment = Processes.file(pid, "environ");
+        return environment.isEmpty() || environment.contains(digits);
+    }
 }

@@ -27,6 +27,7 @@ final class Processes {
 
     private static final int THREADS = 17;
     private static final int START = 19;
+    private static final int MEMORY = 20;
 
     /** A search on a machine that starts processes without a pause ends when both of these limits are reached. */
     private static final int LISTINGS_MAX = 50;
@@ -39,7 +40,7 @@ final class Processes {
      * The ids of processes that have this mark and ran during the call; empty when there are none.
      *
      * <p>A process can start another one and end between a listing and the look at it. So to find nothing counts only
-     * when the next listing has no new process.
+     * when the next listing has no new process, and no process is in the middle of an exec.
      */
     static List<Long> marked(Mark mark) {
         List<String> own = status(ProcessHandle.current().pid());
@@ -48,23 +49,29 @@ final class Processes {
         }
         long ownStart = Long.parseLong(own.get(START));
         Set<Long> listed = new HashSet<>();
-        List<Long> fresh = newlyListed(listed);
-        List<Long> young =
-                fresh.stream().filter(pid -> runsSince(pid, ownStart)).toList();
+        List<Long> young = newlyListed(listed).stream()
+                .filter(pid -> runsSince(pid, ownStart))
+                .toList();
         List<Long> found = young.stream().filter(mark::isOn).toList();
         long begin = System.nanoTime();
-        for (int listing = 0; found.isEmpty() && !fresh.isEmpty(); listing++) {
+        for (int listing = 0; found.isEmpty() && (listing == 0 || !young.isEmpty()); listing++) {
             if (listing >= LISTINGS_MAX && System.nanoTime() - begin > SEARCH_MAX.toNanos()) {
                 break;
             }
-            fresh = newlyListed(listed);
-            // The last ones are looked at again, because a process shows no environment while it changes its program.
+            List<Long> fresh = newlyListed(listed);
             found = Stream.concat(fresh.stream(), young.stream())
                     .filter(mark::isOn)
                     .toList();
-            young = fresh;
+            young = Stream.concat(fresh.stream(), young.stream().filter(pid -> mark.mayBeOn(pid) && isInspectable(pid)))
+                    .toList();
         }
         return found;
+    }
+
+    /** False for kernel threads, and for processes that have ended or belong to another user. */
+    private static boolean isInspectable(long pid) {
+        List<String> status = status(pid);
+        return !status.isEmpty() && !status.get(MEMORY).equals("0") && new File("/proc/" + pid + "/environ").canRead();
     }
 
     /** Whether the system lets {@link #marked} find anything. */
@@ -154,7 +161,7 @@ final class Processes {
         String line = file(pid, "stat");
         List<String> fields =
                 List.of(line.substring(line.lastIndexOf(')') + 1).strip().split(" ", -1));
-        return fields.size() > START ? fields : List.of();
+        return fields.size() > MEMORY ? fields : List.of();
     }
 
     /** A file of a process; empty when the process is gone, or the file may not be read. */
