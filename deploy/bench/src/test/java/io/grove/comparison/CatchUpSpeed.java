@@ -146,7 +146,7 @@ record CatchUpSpeed(DelayedNetwork network, Duration roundTrip) implements Measu
 
     private static void await(Deadline deadline, String what, BooleanSupplier isDone) {
         try {
-            deadline.await(what, isDone::getAsBoolean);
+            deadline.await(what, isDone);
         } catch (InterruptedException | TimeoutException e) {
             throw new IllegalStateException(e);
         }
