@@ -15,9 +15,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Random;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
@@ -130,25 +132,20 @@ record CatchUpSpeed(DelayedNetwork network, Duration roundTrip) implements Measu
     private List<String> row(String title, BooleanSupplier isDone) throws Exception {
         Deadline deadline = Deadline.after(Ensembles.PATIENCE);
         long before = network.bytes();
-        NavigableMap<Long, Long> nanosByBytes = new TreeMap<>();
-        CompletableFuture<Void> done = CompletableFuture.runAsync(() -> await(deadline, title, isDone));
-        while (!done.isDone()) {
-            nanosByBytes.putIfAbsent(network.bytes() - before, System.nanoTime());
-            Thread.sleep(10);
+        NavigableMap<Long, Long> nanosByBytes = new ConcurrentSkipListMap<>();
+        Runnable sample = () -> nanosByBytes.putIfAbsent(
+                network.bytes() - before, deadline.elapsed().toNanos());
+        ScheduledExecutorService sampler = Executors.newSingleThreadScheduledExecutor();
+        try {
+            var unused = sampler.scheduleAtFixedRate(sample, 0, 10, TimeUnit.MILLISECONDS);
+            deadline.await(title, isDone);
+        } finally {
+            sampler.shutdown();
         }
-        done.join();
         long total = nanosByBytes.lastKey();
         long from = nanosByBytes.ceilingKey(total / 10);
         long to = nanosByBytes.floorKey(total * 9 / 10);
         double megabytesPerSecond = (to - from) * 1e3 / (nanosByBytes.get(to) - nanosByBytes.get(from));
         return List.of(title, MarkdownTable.figure(total / 1e6), MarkdownTable.figure(megabytesPerSecond));
-    }
-
-    private static void await(Deadline deadline, String what, BooleanSupplier isDone) {
-        try {
-            deadline.await(what, isDone);
-        } catch (InterruptedException | TimeoutException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

@@ -3,13 +3,14 @@ package io.grove.comparison;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Gives all TCP traffic on loopback a round-trip time, except that of clients. It changes the routing rules, so the
@@ -74,13 +75,15 @@ final class DelayedNetwork implements AutoCloseable {
     }
 
     /** The bytes that have passed the device. */
-    long bytes() throws IOException {
-        List<String> lines = Files.readAllLines(Path.of("/proc/net/dev"));
-        return lines.stream()
-                .map(String::strip)
-                .filter(line -> line.startsWith(DEVICE + ":"))
-                .mapToLong(line -> Long.parseLong(line.split("[:\\s]+", -1)[1]))
-                .sum();
+    long bytes() {
+        try (Stream<String> lines = Files.lines(Path.of("/proc/net/dev"))) {
+            return lines.map(String::strip)
+                    .filter(line -> line.startsWith(DEVICE + ":"))
+                    .mapToLong(line -> Long.parseLong(line.split("[:\\s]+", -1)[1]))
+                    .sum();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private void tell(String slowLane) throws IOException {

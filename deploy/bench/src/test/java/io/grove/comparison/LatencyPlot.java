@@ -11,8 +11,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /**
- * Latency over load or distance as SVG, the median beside the 99th percentile. It has its own background, so it looks the same on
- * light and dark pages. Systems differ in colour, dashes and marks.
+ * Latency over load or distance as SVG, the median beside the 99th percentile. It has its own background, so it looks
+ * the same on light and dark pages. Systems differ in colour, dashes and marks.
  */
 final class LatencyPlot {
     private static final int WIDTH = 720;
