@@ -3,6 +3,9 @@ import type { Socket } from "node:net";
 /** A timer that is late by this share of its time shows that the process was paused or busy. */
 const PAUSED_SHARE = 0.5;
 
+/** Control frames cause no event, so the socket is checked for them this often within a limit. */
+const CHECKS_PER_LIMIT = 8;
+
 interface Limit {
   readonly milliseconds: number;
   readonly what: string;
@@ -59,7 +62,7 @@ export class Patience {
     if (!this.#isStopped) {
       const [began, bytesRead] = [performance.now(), this.socket.bytesRead];
       this.#limit = { milliseconds, what, isOfSilence, began, bytesRead, wasPaused: false };
-      this.#checkIn(milliseconds);
+      this.#checkIn(this.#limit, milliseconds);
     }
   }
 
@@ -69,7 +72,8 @@ export class Patience {
     limit.wasPaused = wasPaused;
   }
 
-  #checkIn(milliseconds: number): void {
+  #checkIn(limit: Limit, leftMs: number): void {
+    const milliseconds = limit.isOfSilence ? Math.min(leftMs, limit.milliseconds / CHECKS_PER_LIMIT) : leftMs;
     clearTimeout(this.#timer);
     // A program that was busy first reads what has arrived meanwhile.
     this.#timer = setTimeout(() => setImmediate(() => this.#check()), milliseconds);
@@ -81,16 +85,16 @@ export class Patience {
       return;
     }
     const lateMs = (): number => performance.now() - limit.began - limit.milliseconds;
-    if (lateMs() >= 0) {
-      if (limit.isOfSilence && this.socket.bytesRead > limit.bytesRead && this.#countsControlFrames()) {
-        this.#restart(limit, false); // Frames of HTTP/2 itself, as when the member takes a long request.
-      } else if (!limit.wasPaused && lateMs() > limit.milliseconds * PAUSED_SHARE) {
+    if (limit.isOfSilence && this.socket.bytesRead > limit.bytesRead && this.#countsControlFrames()) {
+      this.#restart(limit, false); // Frames of HTTP/2 itself, as when the member takes a long request.
+    } else if (lateMs() >= 0) {
+      if (!limit.wasPaused && lateMs() > limit.milliseconds * PAUSED_SHARE) {
         this.#restart(limit, true); // What was written before the pause may only now be sent.
       } else {
         this.giveUp(limit.what);
         return;
       }
     }
-    this.#checkIn(Math.max(0, -lateMs()));
+    this.#checkIn(limit, Math.max(0, -lateMs()));
   }
 }
