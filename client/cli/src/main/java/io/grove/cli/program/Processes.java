@@ -54,11 +54,13 @@ final class Processes {
                 .toList();
         List<Long> found = young.stream().filter(mark::isOn).toList();
         long begin = System.nanoTime();
-        for (int listing = 0; found.isEmpty() && (listing == 0 || !young.isEmpty()); listing++) {
+        boolean isUnsure = true;
+        for (int listing = 0; found.isEmpty() && isUnsure; listing++) {
             if (listing >= LISTINGS_MAX && System.nanoTime() - begin > SEARCH_MAX.toNanos()) {
                 break;
             }
             List<Long> fresh = newlyListed(listed);
+            isUnsure = !fresh.isEmpty() || !young.isEmpty();
             found = Stream.concat(fresh.stream(), young.stream())
                     .filter(mark::isOn)
                     .toList();
