@@ -68,8 +68,11 @@ final class Clients {
         List<CompletableFuture<?>> created = new ArrayList<>();
         for (int i = 0; i < clients.size(); i++) {
             for (String key : List.of(key(i), ComparedWorkload.SHARED)) {
-                // It is there from the second time on.
-                created.add(clients.get(i).create(key, ComparedWorkload.VALUE).handle((done, exists) -> true));
+                // It exists from the second time on, with the value of an earlier workload.
+                LoadClient client = clients.get(i);
+                created.add(client.create(key, ComparedWorkload.VALUE)
+                        .handle((done, exists) -> true)
+                        .thenCompose(ready -> client.set(key, ComparedWorkload.VALUE)));
             }
         }
         created.forEach(CompletableFuture::join);

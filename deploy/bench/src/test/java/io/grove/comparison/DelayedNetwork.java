@@ -43,6 +43,12 @@ final class DelayedNetwork implements AutoCloseable {
         ip("rule del pref 0");
     }
 
+    /** Removes the exemptions of earlier systems, whose ports may be reused. */
+    void reset() throws Exception {
+        setRoundTrip(Duration.ZERO);
+        ip("rule flush pref 10");
+    }
+
     /** The clients of this system are next to their members. */
     void exemptClients(ComparedSystem system) throws Exception {
         for (String member : ComparedSystem.members()) {

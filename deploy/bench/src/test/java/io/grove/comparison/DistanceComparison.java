@@ -81,7 +81,7 @@ final class DistanceComparison implements Callable<Integer> {
             for (String section : sections.keySet()) {
                 options.requireSection(section);
             }
-            network.setRoundTrip(Duration.ZERO);
+            network.reset();
             for (ComparedSystem system : systems(part, folder)) {
                 network.exemptClients(system);
                 if (part == Part.DISK) {

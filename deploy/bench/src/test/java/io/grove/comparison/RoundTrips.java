@@ -76,7 +76,7 @@ record RoundTrips(
         LatencyPlot picture = new LatencyPlot(
                 "Write latency by round-trip time",
                 "round-trip time between members, ms",
-                "Nine sequential writers, three at each member. Both axes are logarithmic.");
+                "Nine sequential writers, three at each member; one round per point. Both axes are logarithmic.");
         ClosedLoops loops = new ClosedLoops(loads, rounds);
         adapt(ensembles, PLOTTED_MS.get(0));
         for (int ms : PLOTTED_MS) {

@@ -7,21 +7,25 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** Gives each member an ext4 disk whose flush takes a fixed time. Needs root and a mount namespace of its own. */
 final class SlowDisks implements AutoCloseable {
     private final Path program;
     private final Path folder;
     private final Duration flush;
-    private final Map<Path, ChildProcess> mounted = new LinkedHashMap<>();
+    private final Map<Path, ChildProcess> mounted = new ConcurrentHashMap<>();
+    private @Nullable Path stalled;
 
     /** With the compiled {@code slow-disk.c}. */
     SlowDisks(Path program, Path folder, Duration flush) {
         this.program = program;
         this.folder = folder;
         this.flush = flush;
+        // A member on a stalled disk cannot be killed.
+        Runtime.getRuntime().addShutdownHook(new Thread(this::close));
     }
 
     /** Moves the data directories of a system that has not started yet. */
@@ -56,13 +60,27 @@ final class SlowDisks implements AutoCloseable {
         }
     }
 
-    /** Blocks all writes to a member's disk, or lets them continue. */
-    void setStalled(Path data, boolean isStalled) throws Exception {
-        Tool.output(folder, "fsfreeze", isStalled ? "--freeze" : "--unfreeze", data.toString());
+    /** Blocks all writes to one member's disk. */
+    synchronized void stall(Path data) throws Exception {
+        stalled = data;
+        Tool.output(folder, "fsfreeze", "--freeze", data.toString());
+    }
+
+    /** Lets the stalled disk continue, if there is one. */
+    synchronized void resume() throws Exception {
+        if (stalled != null) {
+            Tool.output(folder, "fsfreeze", "--unfreeze", stalled.toString());
+            stalled = null;
+        }
     }
 
     @Override
     public void close() {
+        try {
+            resume();
+        } catch (Exception e) {
+            Ensembles.say("a disk is still stalled: " + e);
+        }
         // Each unmounts its file when it is terminated. The mounts above end with the namespace.
         mounted.values().forEach(ChildProcess::terminate);
     }

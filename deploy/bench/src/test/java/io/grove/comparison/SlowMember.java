@@ -60,7 +60,7 @@ record SlowMember(DelayedNetwork network, SlowDisks disks, Duration roundTrip, R
             case NONE -> {}
             case FAR -> network.degrade(pid, Duration.ofMillis(100), 0);
             case LOSS -> network.degrade(pid, roundTrip, 2);
-            case STALL -> disks.setStalled(system.data(slow), true);
+            case STALL -> disks.stall(system.data(slow));
         }
         try {
             return Figures.of(Clients.connected(
@@ -70,10 +70,8 @@ record SlowMember(DelayedNetwork network, SlowDisks disks, Duration roundTrip, R
                     clients -> clients.inClosedLoop(
                             loop -> loop.measure(rounds.warmup(), rounds.length(), system::cpu, rate -> {}))));
         } finally {
+            disks.resume();
             network.setRoundTrip(roundTrip);
-            if (fault == Fault.STALL) {
-                disks.setStalled(system.data(slow), false);
-            }
             system.awaitReady(Deadline.after(Ensembles.PATIENCE));
         }
     }

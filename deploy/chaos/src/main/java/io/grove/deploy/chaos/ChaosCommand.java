@@ -82,7 +82,7 @@ public final class ChaosCommand implements Callable<Integer> {
     @Option(
             names = "--rtt",
             paramLabel = "MS",
-            description = "Round-trip time between members, up to 100; jitter adds up to as much again. Needs a C"
+            description = "Round-trip time between members, up to 40; jitter adds up to as much again. Needs a C"
                     + " compiler, and one of the faults partition, loss and flap. Default: 0")
     private int roundTripMs;
 
@@ -136,8 +136,8 @@ public final class ChaosCommand implements Callable<Integer> {
             return USAGE;
         }
         if (roundTripMs != 0
-                && (roundTripMs < 0 || roundTripMs > 100 || !Equipment.isNetwork(possible, mayHaveNetwork))) {
-            System.err.println("grove: --rtt must be 0 to 100, and needs a network for each member; see --help");
+                && (roundTripMs < 0 || roundTripMs > 40 || !Equipment.isNetwork(possible, mayHaveNetwork))) {
+            System.err.println("grove: --rtt must be 0 to 40, and needs a network for each member; see --help");
             return USAGE;
         }
         Path folder = data == null

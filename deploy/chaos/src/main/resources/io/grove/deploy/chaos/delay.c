@@ -1,6 +1,6 @@
 /*
  * Delays IPv4 packets, for kernels without netem. Creates the TUN device "delay", prints "ready", and hands each packet
- * that is routed to the device back to the kernel later, in order. Ends at the end of its input.
+ * that is routed to the device back to the kernel later, in order. Exits at the end of its input.
  *
  * Each input line replaces the settings: DELAY JITTER [SLOW_DELAY LOSS_PERCENT PORT...]
  * Times are one-way, in microseconds. TCP packets from or to one of the ports get the slow delay and the loss.
