@@ -27,9 +27,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps one follower up to date, with the requests of an {@link AppendWindow} in flight. The thread that finds
- * something to send, such as the one that has appended an entry here, sends it, because a lone write would otherwise
- * wait until another thread is awake. The follower's own thread, which Ratis provides, reads the replies, and does
- * everything that may take longer.
+ * something to send, such as the one that has appended an entry here, sends it, because a sequential write would
+ * otherwise wait until another thread is awake. The follower's own thread, which Ratis provides, reads the replies, and
+ * does everything that may take longer.
  *
  * <p>The follower receives the commit index immediately. Plain Ratis lets an idle follower wait for the next heartbeat,
  * or writes a second, forced log entry for each commit; a client of a follower gets its answer from that follower's

@@ -8,7 +8,8 @@ import org.apache.ratis.server.raftlog.RaftLog;
 
 /**
  * How far this member, as leader, has announced its log as synced. Followers may commit up to there before the leader
- * does ({@link EarlyCommit}), so the leader's commit index is no upper bound for what clients have seen. Thread-safe.
+ * does ({@link EarlyCommit}), so the leader's commit index is not an upper bound for what clients have seen.
+ * Thread-safe.
  */
 public final class SyncedLog {
     private final boolean isEnabled;
