@@ -50,8 +50,8 @@ record CatchUpSpeed(DelayedNetwork network, Duration roundTrip) implements Measu
                 .formatted(table, roundTrip.toMillis());
     }
 
-    /** The first 200 MB stay in the leader's log. Twice as much again makes it purge the log. */
-    private List<String> missed(GroveSystem system, boolean isSnapshot) throws Exception {
+    /** The first 200 MB usually stay in the leader's log. Overwriting them twice usually makes it purge the log. */
+    private List<String> missed(GroveSystem system, boolean overwrites) throws Exception {
         network.setRoundTrip(Duration.ZERO);
         String leader = system.leader();
         String follower = ComparedSystem.members().stream()
@@ -62,17 +62,15 @@ record CatchUpSpeed(DelayedNetwork network, Duration roundTrip) implements Measu
         byte[] value = new byte[VALUE_BYTES];
         new Random(1).nextBytes(value);
         try (LoadClient client = system.loadClient(leader)) {
-            for (int pass = 0; pass < (isSnapshot ? 2 : 1); pass++) {
-                forEachKey(key -> isSnapshot ? client.set("/k" + key, value) : client.create("/k" + key, value));
+            for (int pass = 0; pass < (overwrites ? 2 : 1); pass++) {
+                forEachKey(key -> overwrites ? client.set("/k" + key, value) : client.create("/k" + key, value));
             }
         }
         network.setRoundTrip(roundTrip);
+        long snapshots = snapshotsSent(system, leader);
         system.restart(follower);
-        List<String> row =
-                row(system.name() + (isSnapshot ? ", snapshot and log" : ", log"), () -> system.isReady(follower));
-        if (hasSentSnapshot(system, leader) != isSnapshot) {
-            throw new IllegalStateException(system.name() + " has caught up in the other way");
-        }
+        List<String> row = new ArrayList<>(row(system.name(), () -> system.isReady(follower)));
+        row.set(0, system.name() + (snapshotsSent(system, leader) > snapshots ? ", snapshot and log" : ", log"));
         return row;
     }
 
@@ -87,15 +85,16 @@ record CatchUpSpeed(DelayedNetwork network, Duration roundTrip) implements Measu
         writes.forEach(CompletableFuture::join);
     }
 
-    private static boolean hasSentSnapshot(GroveSystem system, String leader) throws IOException {
+    private static long snapshotsSent(GroveSystem system, String leader) throws IOException {
+        long count = 0;
         try (Stream<Path> files = Files.list(system.ensemble.layout().folder(leader))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                if (Files.readString(file).contains("event=snapshot_transfer_completed")) {
-                    return true;
-                }
+                count += Files.readAllLines(file).stream()
+                        .filter(line -> line.contains("event=snapshot_transfer_completed"))
+                        .count();
             }
         }
-        return false;
+        return count;
     }
 
     /** What the link can carry. */
