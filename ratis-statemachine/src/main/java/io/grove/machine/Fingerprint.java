@@ -1,5 +1,8 @@
 package io.grove.machine;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Fingerprint {
     private static final long GOLDEN_GAMMA = 0x9E3779B97F4A7C15L;
+    private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     private long value;
 
@@ -55,7 +59,7 @@ final class Fingerprint {
         add(bytes.length);
         int place = 0;
         while (place + Long.BYTES <= bytes.length) {
-            add(word(bytes, place));
+            add((long) WORDS.get(bytes, place));
             place += Long.BYTES;
         }
         long rest = 0;
@@ -63,17 +67,6 @@ final class Fingerprint {
             rest = rest << Byte.SIZE | (bytes[place++] & 0xFF);
         }
         return add(rest);
-    }
-
-    private static long word(byte[] bytes, int place) {
-        return (bytes[place] & 0xFFL)
-                | (bytes[place + 1] & 0xFFL) << 8
-                | (bytes[place + 2] & 0xFFL) << 16
-                | (bytes[place + 3] & 0xFFL) << 24
-                | (bytes[place + 4] & 0xFFL) << 32
-                | (bytes[place + 5] & 0xFFL) << 40
-                | (bytes[place + 6] & 0xFFL) << 48
-                | (bytes[place + 7] & 0xFFL) << 56;
     }
 
     long value() {

@@ -6,6 +6,7 @@ import static io.grove.architecture.ArchitectureTest.access;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
+import java.nio.ByteOrder;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -22,6 +23,7 @@ final class PureJdk {
             "java.lang.invoke", // what the compiler makes of lambdas and string concatenation
             "java.lang.runtime", // what the compiler makes of records
             "java.math",
+            "java.nio",
             "java.nio.charset",
             "java.util",
             "java.util.function",
@@ -73,6 +75,7 @@ final class PureJdk {
             .or(access(Collection.class, "parallelStream"))
             .or(access(List.class, "parallelStream"))
             .or(access(Locale.class, "getDefault"))
+            .or(access(ByteOrder.class, "nativeOrder"))
             .or(access(Math.class, "random"))
             .or(access(StrictMath.class, "random"))
             .or(access(java.util.UUID.class, "randomUUID"))
