@@ -89,11 +89,26 @@ final class DistanceComparison implements Callable<Integer> {
                 }
                 ensembles.start(system);
             }
-            for (ComparedSystem system : part == Part.RECOVERY ? List.<ComparedSystem>of() : ensembles.all()) {
-                WarmUp.run(system, workloads, options.first());
+            if (part != Part.RECOVERY) {
+                warmUp(ensembles, network);
             }
             for (Map.Entry<String, Measurement> section : sections.entrySet()) {
                 options.publish(section.getKey(), section.getValue(), ensembles);
+            }
+        }
+    }
+
+    /** Without delay, code is compiled sooner. Delay and large values then take paths that have not run yet. */
+    private void warmUp(Ensembles ensembles, DelayedNetwork network) throws Exception {
+        for (ComparedSystem system : ensembles.all()) {
+            WarmUp.run(system, workloads, options.first());
+        }
+        network.setRoundTrip(ZONES);
+        Duration slice = options.first().dividedBy(3L * workloads.size());
+        for (ComparedSystem system : ensembles.all()) {
+            for (ComparedWorkload workload : Compilers.areIn(system) ? workloads : List.<ComparedWorkload>of()) {
+                Ensembles.say("%s: warming up %s with delay".formatted(system.name(), workload));
+                Clients.loaded(system, workload, loop -> Clients.pass(loop, slice));
             }
         }
     }
