@@ -21,8 +21,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Connects members through this process, so that the data from one to another can be delayed. Nothing is lost, and each
- * connection keeps its order. Thread-safe.
+ * Connects members through this process, so that the data from one to another can be delayed. Each connection keeps its
+ * order, and loses nothing unless it is reset. Thread-safe.
  */
 final class StallingLinks implements AutoCloseable {
     /** What waits, of each traffic that stalls: the longest first. */
@@ -36,6 +36,10 @@ final class StallingLinks implements AutoCloseable {
         thread.setDaemon(true);
         return thread;
     });
+
+    private volatile Reset reset = new Reset(Long.MAX_VALUE, new CompletableFuture<>());
+
+    private record Reset(long afterBytes, CompletableFuture<Void> done) {}
 
     /**
      * The data from one member to another: requests, or answers to the other's requests. These have separate
@@ -73,6 +77,20 @@ final class StallingLinks implements AutoCloseable {
         if (waiting != null) {
             waiting.forEach(CountDownLatch::countDown);
         }
+    }
+
+    /** Resumes new and idle connections. Those that wait continue when the result is run. */
+    synchronized Runnable resumeOthers(Traffic traffic) {
+        List<CountDownLatch> waiting = List.copyOf(stalled.getOrDefault(traffic, EMPTY));
+        stalled.remove(traffic);
+        return () -> waiting.forEach(CountDownLatch::countDown);
+    }
+
+    /** Resets the next connection that carries more than this number of bytes; the result completes then. */
+    CompletableFuture<Void> resetAfter(long bytes) {
+        Reset next = new Reset(bytes, new CompletableFuture<>());
+        reset = next;
+        return next.done();
     }
 
     synchronized void resumeAll() {
@@ -141,11 +159,16 @@ final class StallingLinks implements AutoCloseable {
     /** Until the sender closes its half of the connection. Earlier data still arrives. */
     private void forward(Socket from, Socket to, Traffic traffic) {
         byte[] buffer = new byte[64 << 10];
+        long total = 0;
         try {
             for (int count = from.getInputStream().read(buffer);
                     count >= 0;
                     count = from.getInputStream().read(buffer)) {
                 pass(traffic);
+                total += count;
+                if (total > reset.afterBytes() && reset.done().complete(null)) {
+                    List.of(from, to).forEach(this::close);
+                }
                 to.getOutputStream().write(buffer, 0, count);
             }
             pass(traffic);
