@@ -158,7 +158,7 @@ final class Round {
             worker.stop(deadline);
         }
         deadline.await("answers to all operations", recorder::isQuiet);
-        awaitEndOfSessions(deadline);
+        awaitEndOfSessions(Deadline.after(PATIENCE));
         compareMembers();
         if (themes.size() > 1) {
             story.accept(past.compare(random, recorder));
@@ -195,16 +195,23 @@ final class Round {
         }
     }
 
-    /** Waits until the ensemble has closed all sessions that a client reports as ended. */
-    private void awaitEndOfSessions(Deadline deadline) throws InterruptedException, TimeoutException {
-        Set<Long> over = new HashSet<>();
-        for (Entry entry : recorder.history()) {
-            boolean isEnd = entry instanceof Entry.Life life
-                    && (life.what() == What.EXPIRED || life.what() == What.CLOSED || life.what() == What.KILLED);
-            if (isEnd) {
-                over.add(((Entry.Life) entry).session());
+    /** The sessions that have ended, or will expire because their client has left without a successor. */
+    static Set<Long> endingSessions(List<Entry> history) {
+        Set<What> ends = EnumSet.of(What.EXPIRED, What.CLOSED, What.KILLED, What.LEFT);
+        Set<Long> ending = new HashSet<>();
+        for (Entry entry : history) {
+            if (entry instanceof Entry.Life life && life.what() == What.OPENED) {
+                ending.remove(life.session());
+            } else if (entry instanceof Entry.Life life && ends.contains(life.what())) {
+                ending.add(life.session());
             }
         }
+        return ending;
+    }
+
+    /** A session that ends later would change the final tree. */
+    private void awaitEndOfSessions(Deadline deadline) throws InterruptedException, TimeoutException {
+        Set<Long> over = endingSessions(recorder.history());
         try (GroveAdmin admin = Grove.admin(members.clientConfig())) {
             deadline.await("the end of all sessions that are over", () -> {
                 Page<SessionDescription> page =

@@ -1,0 +1,23 @@
+package io.grove.deploy.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grove.deploy.history.Entry.Life.What;
+import org.junit.jupiter.api.Test;
+
+class RoundTest {
+    @Test
+    void aSessionThatWasLeftEndsUnlessASuccessorHasOpenedIt() {
+        Recorder recorder = new Recorder();
+        for (long session = 1; session <= 4; session++) {
+            recorder.life("first", session, What.OPENED, 9_000);
+        }
+        recorder.life("first", 1, What.LEFT, 0);
+        recorder.life("first", 2, What.LEFT, 0);
+        recorder.life("successor", 2, What.OPENED, 9_000);
+        recorder.life("first", 3, What.EXPIRED, 0);
+        recorder.life("first", 4, What.SUSPENDED, 0);
+
+        assertThat(Round.endingSessions(recorder.history())).containsExactlyInAnyOrder(1L, 3L);
+    }
+}
