@@ -1,0 +1,69 @@
+package io.grove.deploy.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grove.deploy.system.Distribution;
+import io.grove.ensemble.Launcher;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.spi.ToolProvider;
+
+/** Edits of the source that each remove one rule of early commits. */
+@SuppressWarnings("ImmutableEnumChecker") // The map is immutable.
+enum CommitSabotage {
+    /** Condition 2: the leader announces entries that it has not synced. */
+    UNSYNCED_LEADER(Map.of(
+            "SyncedLog", new Edit("Math.min(limit, leader.getRaftLog().getFlushIndex())", "limit"),
+            "SyncNotices", new Edit("Math.min(lastIndex, appender.getRaftLog().getFlushIndex())", "lastIndex"))),
+    /** Condition 4: two of five voters commit. */
+    MINORITY(Map.of("EarlyCommit", new Edit("size() <= 3", "size() <= 5"))),
+    /** The read rule: the leader reads at its own commit index. */
+    LEADERS_COMMIT_INDEX(Map.of("SyncedLog", new Edit("newest.getTerm() == term ?", "false ?")));
+
+    private static final Path SOURCES = Path.of("../../ratis-statemachine/src/main/java/io/grove/ratis/transport");
+
+    private final Map<String, Edit> editsByClass;
+
+    private record Edit(String from, String to) {}
+
+    CommitSabotage(Map<String, Edit> editsByClass) {
+        this.editsByClass = editsByClass;
+    }
+
+    /** Copies the distribution into a new directory, with the edited classes. */
+    Launcher install(Path folder) throws Exception {
+        Path original = Distribution.launcher().script().getParent().getParent();
+        Path classes = Files.createDirectories(folder.resolve("classes"));
+        for (String part : List.of("bin", "conf", "lib")) {
+            Tool.run("cp", "-r", original.resolve(part).toString(), folder.toString());
+        }
+        Tool.run("find", folder.toString(), "-name", "*.jsa", "-delete");
+        List<String> arguments = new ArrayList<>(
+                List.of("-proc:none", "-d", classes.toString(), "-cp", System.getProperty("java.class.path")));
+        for (String name : editsByClass.keySet()) {
+            arguments.add(edited(name, folder).toString());
+        }
+        run("javac", arguments);
+        String jar = original.getFileName().toString().replace("grove-", "lib/grove-ratis-statemachine-") + ".jar";
+        run("jar", List.of("--update", "--file", folder.resolve(jar).toString(), "-C", classes.toString(), "."));
+        return new Launcher(folder.resolve("bin/grove")).shortLived();
+    }
+
+    private Path edited(String name, Path folder) throws IOException {
+        Edit edit = editsByClass.get(name);
+        String source = Files.readString(SOURCES.resolve(name + ".java"));
+        assertThat(source).as("adapt the edit of %s", this).containsOnlyOnce(edit.from());
+        return Files.writeString(folder.resolve(name + ".java"), source.replace(edit.from(), edit.to()));
+    }
+
+    private static void run(String tool, List<String> arguments) {
+        int exitCode = ToolProvider.findFirst(tool)
+                .orElseThrow()
+                .run(System.out, System.err, arguments.toArray(String[]::new));
+        assertThat(exitCode).as("exit code of %s", tool).isZero();
+    }
+}

@@ -1,0 +1,207 @@
+package io.grove.deploy.chaos;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.grove.client.ClientConfig;
+import io.grove.client.CreateOptions;
+import io.grove.client.WatchMode;
+import io.grove.client.WatchOptions;
+import io.grove.deploy.chaos.Network.Drop;
+import io.grove.deploy.history.HistoryChecker;
+import io.grove.deploy.history.Invariant;
+import io.grove.deploy.history.Violation;
+import io.grove.deploy.system.Distribution;
+import io.grove.ensemble.Deadline;
+import io.grove.ensemble.Launcher;
+import io.grove.ensemble.LocalEnsemble;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Aims the chaos campaign's faults at the rules of early commits, because random faults rarely combine in these ways.
+ * The history checker must find a violation with a {@link CommitSabotage}, and none without.
+ */
+@Tag("long")
+@Timeout(value = 8, unit = TimeUnit.MINUTES)
+class EarlyCommitFaultsIT {
+    private static final List<Theme> THEMES = List.of(Theme.PARTITION, Theme.STALL);
+    private static final int ROUND_TRIP_MS = 20;
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    /** Correct members do not respond during a fault. Sabotaged ones get this long. */
+    private static final Duration FAULT = Duration.ofSeconds(1);
+
+    private final Recorder recorder = new Recorder();
+    private final List<RecordingClient> clients = new ArrayList<>();
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path folder;
+
+    private Equipment equipment;
+    private LocalEnsemble ensemble;
+
+    /** The leader, then the followers. */
+    private List<String> ids;
+
+    @BeforeEach
+    void requireTools() {
+        assumeTrue(Network.isPossible(), "needed: " + Equipment.need(Theme.PARTITION));
+        assumeTrue(Disks.arePossible(), "needed: " + Equipment.need(Theme.STALL));
+    }
+
+    @AfterEach
+    void stop() throws InterruptedException {
+        if (ensemble != null) {
+            equipment.thaw();
+            // A partitioned client or member would wait for the others.
+            for (RecordingClient client : clients) {
+                var unused = client.closeAsync();
+            }
+            for (String id : ensemble.layout().ids()) {
+                ensemble.kill(id);
+            }
+            ensemble.close();
+        }
+        if (equipment != null) {
+            equipment.close();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theLeaderDiesBeforeItsSync(boolean isSabotaged) throws Exception {
+        start(3, isSabotaged, CommitSabotage.UNSYNCED_LEADER);
+        String leader = ids.get(0);
+        RecordingClient near = connect(1);
+        RecordingClient far = connect(2);
+        List<Drop> toFar = Network.between(List.of(leader), ids.subList(2, 3));
+        equipment.network().add(toFar);
+        equipment.disks().freeze(leader);
+
+        // The first write blocks in the kernel, and may still reach the disk. The others cannot.
+        awaitDuringFault(create(near, "/first"));
+        awaitDuringFault(createMany(near));
+        List<Drop> toNear = Network.between(ids.subList(1, 2), List.of(leader, ids.get(2)));
+        equipment.network().add(toNear);
+        ProcessHandle.of(ensemble.process(leader).pid()).orElseThrow().destroyForcibly();
+        equipment.disks().thaw(leader);
+        ensemble.kill(leader);
+        equipment.network().remove(toFar);
+        ensemble.start(leader);
+        assertThat(create(far, "/last")).succeedsWithin(PATIENCE);
+
+        assertViolation(isSabotaged, Invariant.LINEARIZABLE_WRITES, toNear);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theLeaderAndOneFollowerOfFiveAreCutOff(boolean isSabotaged) throws Exception {
+        start(5, isSabotaged, CommitSabotage.MINORITY);
+        RecordingClient near = connect(1);
+        RecordingClient far = connect(2);
+        List<Drop> partition = Network.between(ids.subList(0, 2), ids.subList(2, 5));
+        equipment.network().add(partition);
+
+        awaitDuringFault(createMany(near));
+        assertThat(create(far, "/majority")).succeedsWithin(PATIENCE);
+
+        assertViolation(isSabotaged, Invariant.LINEARIZABLE_WRITES, partition);
+    }
+
+    /** One follower commits, but its reply is lost. The other confirms the leader, but cannot sync. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theLeaderReadsBeforeItLearnsOfACommit(boolean isSabotaged) throws Exception {
+        start(3, isSabotaged, CommitSabotage.LEADERS_COMMIT_INDEX);
+        RecordingClient writer = connect(0);
+        RecordingClient reader = connect(0);
+        CompletableFuture<Void> seen = new CompletableFuture<>();
+        connect(1).blocking().addWatch("/a", WatchMode.PERSISTENT, WatchOptions.all(), event -> seen.complete(null));
+        List<Drop> replies = List.of(new Drop(ids.get(1), ids.get(0), 100));
+        equipment.disks().freeze(ids.get(2));
+        equipment.network().add(replies);
+
+        CompletableFuture<?> write = create(writer, "/a");
+        assertThat(seen).succeedsWithin(PATIENCE);
+        assertThat(write).isNotDone();
+        awaitDuringFault(reader.sync());
+
+        assertViolation(isSabotaged, Invariant.LINEARIZABLE_READS, replies);
+    }
+
+    private void start(int count, boolean isSabotaged, CommitSabotage sabotage) throws Exception {
+        Launcher launcher = isSabotaged ? sabotage.install(folder.resolve("grove")) : Distribution.launcher();
+        equipment = Equipment.of(folder.resolve("ensemble"), count, EnumSet.copyOf(THEMES), true);
+        // No member may give up on another during a fault.
+        List<String> flags = List.of("--election.timeout.min=4s", "--election.timeout.max=5s");
+        ensemble = LocalEnsemble.at(equipment.founders(), launcher, flags, equipment.environment());
+        equipment.mountDisks(THEMES);
+        equipment.delayPackets(ROUND_TRIP_MS);
+        ensemble.startAll();
+        ensemble.awaitReady(Distribution.patience());
+        String leader = ensemble.awaitLeader(Distribution.patience());
+        ids = ensemble.layout().ids().stream()
+                .sorted(Comparator.comparing(id -> !id.equals(leader)))
+                .toList();
+    }
+
+    private RecordingClient connect(int member) throws Exception {
+        ClientConfig config = ClientConfig.of(List.of(ensemble.layout().clientAddress(ids.get(member))))
+                .withLearnMembers(false)
+                .withSessionTimeout(PATIENCE)
+                .withRequestTimeout(PATIENCE.multipliedBy(3));
+        RecordingClient client = RecordingClient.connect(recorder, "client" + clients.size(), config, PATIENCE);
+        clients.add(client);
+        assertThat(create(client, "/" + client.name())).succeedsWithin(PATIENCE);
+        return client;
+    }
+
+    private static CompletableFuture<?> create(RecordingClient client, String path) {
+        return client.create(path, path.getBytes(UTF_8), CreateOptions.persistent());
+    }
+
+    /** Uses more zxids than the next leader needs for itself, so that a later write reuses one if these are lost. */
+    private static CompletableFuture<?> createMany(RecordingClient client) {
+        return CompletableFuture.allOf(
+                IntStream.range(0, 30).mapToObj(i -> create(client, "/" + i)).toArray(CompletableFuture<?>[]::new));
+    }
+
+    private static void awaitDuringFault(CompletableFuture<?> call) {
+        call.copy()
+                .completeOnTimeout(null, FAULT.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+    }
+
+    private void assertViolation(boolean isExpected, Invariant invariant, List<Drop> drops) throws Exception {
+        if (isExpected) {
+            assertThat(violations()).extracting(Violation::invariant).contains(invariant);
+            return;
+        }
+        equipment.thaw();
+        equipment.network().remove(drops);
+        Deadline.after(PATIENCE.multipliedBy(3)).await("responses to all calls", recorder::isQuiet);
+        var unused = ensemble.awaitAgreement(Distribution.patience());
+        assertThat(violations()).isEmpty();
+    }
+
+    private List<Violation> violations() {
+        return HistoryChecker.check(recorder.history()).violations();
+    }
+}
