@@ -14,6 +14,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Connections between real members stall or break while requests are in flight. */
 @Tag("ensemble")
@@ -40,8 +42,10 @@ class PipelineFaultsTest {
         links.close();
     }
 
-    @Test
-    void entriesOnASaturatedLinkCauseNoElection() {
+    /** Each linearizable read sends a heartbeat, which waits behind the entries. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void entriesOnASaturatedLinkCauseNoElection(boolean hasReads) {
         long term = group.term();
         List<Traffic> toFollowers = group.members().stream()
                 .filter(member -> member != leader)
@@ -57,7 +61,13 @@ class PipelineFaultsTest {
 
         await().atMost(TestGroup.LIMIT)
                 .during(Duration.ofMillis(ELECTION_MAX_MS + 1_000))
-                .until(() -> leader.leads() && group.term() == term);
+                .pollInterval(Duration.ofMillis(50))
+                .until(() -> {
+                    if (hasReads) {
+                        leader.node.findReadPoint(term, null, zxid -> {});
+                    }
+                    return leader.leads() && group.term() == term;
+                });
         assertThat(write).isNotDone();
         stalled.forEach(Runnable::run);
         assertThat(write).succeedsWithin(TestGroup.LIMIT);

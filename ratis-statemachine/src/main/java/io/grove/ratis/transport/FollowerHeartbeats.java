@@ -65,7 +65,8 @@ final class FollowerHeartbeats {
     /** Records a request that is about to be sent. */
     Sent sending(AppendEntriesRequestProto request) {
         Sent sent = Sent.of(request);
-        follower.updateLastRpcSendTime(!sent.hasEntries());
+        // A heartbeat for a read must not postpone the keep-alive, because it may wait behind entries.
+        follower.updateLastRpcSendTime(!sent.hasEntries() && keepAliveWaitMs() <= 0);
         sentNanos = sent.nanos();
         return sent;
     }

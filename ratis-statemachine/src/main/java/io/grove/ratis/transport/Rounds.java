@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe; its lock is a leaf.
  */
 public final class Rounds {
-    /** Each member has one, and repeats it several times a second; further ones are not answered. */
+    /** Each member has up to 64, and repeats unanswered ones; further ones are not answered. */
     private static final int ROUNDS_MAX = 10_000;
 
     private final Majority majority;
