@@ -23,9 +23,11 @@ import io.grove.ensemble.LocalEnsemble;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
@@ -197,16 +199,16 @@ final class Round {
 
     /** The sessions that have ended, or will expire because their client has left without a successor. */
     static Set<Long> endingSessions(List<Entry> history) {
-        Set<What> ends = EnumSet.of(What.EXPIRED, What.CLOSED, What.KILLED, What.LEFT);
-        Set<Long> ending = new HashSet<>();
+        Map<Long, List<What>> events = new HashMap<>();
         for (Entry entry : history) {
-            if (entry instanceof Entry.Life life && life.what() == What.OPENED) {
-                ending.remove(life.session());
-            } else if (entry instanceof Entry.Life life && ends.contains(life.what())) {
-                ending.add(life.session());
+            if (entry instanceof Entry.Life life) {
+                events.computeIfAbsent(life.session(), id -> new ArrayList<>()).add(life.what());
             }
         }
-        return ending;
+        events.values()
+                .removeIf(all -> Collections.disjoint(all, List.of(What.EXPIRED, What.CLOSED, What.KILLED))
+                        && Collections.frequency(all, What.OPENED) > Collections.frequency(all, What.LEFT));
+        return events.keySet();
     }
 
     /** A session that ends later would change the final tree. */

@@ -13,8 +13,9 @@ class RoundTest {
             recorder.life("first", session, What.OPENED, 9_000);
         }
         recorder.life("first", 1, What.LEFT, 0);
-        recorder.life("first", 2, What.LEFT, 0);
+        // Different threads record these two.
         recorder.life("successor", 2, What.OPENED, 9_000);
+        recorder.life("first", 2, What.LEFT, 0);
         recorder.life("first", 3, What.EXPIRED, 0);
         recorder.life("first", 4, What.SUSPENDED, 0);
 
