@@ -2,7 +2,6 @@ package io.grove.deploy.chaos;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.grove.client.ClientConfig;
 import io.grove.client.CreateOptions;
@@ -62,8 +61,8 @@ class EarlyCommitFaultsIT {
 
     @BeforeEach
     void requireTools() {
-        assumeTrue(Network.isPossible(), "needed: " + Equipment.need(Theme.PARTITION));
-        assumeTrue(Disks.arePossible(), "needed: " + Equipment.need(Theme.STALL));
+        assertThat(Network.isPossible()).as(Equipment.need(Theme.PARTITION)).isTrue();
+        assertThat(Disks.arePossible()).as(Equipment.need(Theme.STALL)).isTrue();
     }
 
     @AfterEach
