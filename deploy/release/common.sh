@@ -53,6 +53,11 @@ pack() {
   tar --create --format=gnu --sort=name --mtime="$timestamp" --owner=0 --group=0 --numeric-owner "$@"
 }
 
+# Writes a detached signature FILE.asc, if the maintainer has named a key.
+sign() {
+  [[ -z "${RELEASE_SIGNING_KEY:-}" ]] || gpg --batch --armor --local-user "$RELEASE_SIGNING_KEY" --detach-sign "$1"
+}
+
 # The files of the checkout that Git has or would add, separated by zero bytes.
 source_files() {
   git -C "$checkout" ls-files -z --cached --others --exclude-standard

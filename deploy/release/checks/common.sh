@@ -80,12 +80,17 @@ copy_packages() {
   quietly dpkg-deb -Znone --build next "$1/next.deb"
 }
 
-# Runs a program with the given class path against a member of the release.
-run_first_lock() {
-  javac -d . -cp "$1" "$scripts/checks/FirstLock.java"
+# Starts a member of the release's archive.
+start_member() {
   tar -xf "$OUT/$name.tar.gz"
   start "${isolated[@]}" "$name/bin/grove" server --data=data "${one_member[@]/#/--}"
   await_ready 9290
+}
+
+# Runs a program with the given class path against a member of the release.
+run_first_lock() {
+  javac -d . -cp "$1" "$scripts/checks/FirstLock.java"
+  start_member
   "${isolated[@]}" java -cp ".:$1" FirstLock 127.0.0.1:4101 2>>member.log | grep '^locked'
   stop
 }
