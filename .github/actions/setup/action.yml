@@ -1,0 +1,34 @@
+name: Set up
+description: Installs the toolchains in a Debian 12 container. Each stage installs what else it needs.
+runs:
+  using: composite
+  steps:
+    - shell: bash
+      run: |
+        apt-get install -y --no-install-recommends bzip2 curl gnupg maven openjdk-17-jdk-headless procps python3-venv unzip
+        git config --global --add safe.directory "$GITHUB_WORKSPACE"
+    - id: jdk25
+      uses: actions/setup-java@v4
+      with:
+        distribution: temurin
+        java-version: "25"
+        overwrite-settings: false
+    - shell: bash
+      env:
+        JDK25: ${{ steps.jdk25.outputs.path }}
+      run: |
+        jdk17=/usr/lib/jvm/java-17-openjdk-amd64
+        printf 'RELEASE_JDK=%s\nJAVA_HOME=%s\n' "$JDK25" "$jdk17" >>"$GITHUB_ENV"
+        echo "$jdk17/bin" >>"$GITHUB_PATH"
+    - uses: actions/setup-go@v5
+      with:
+        go-version: stable
+        cache: false
+    - shell: bash
+      run: printf 'GOTOOLCHAIN=auto\nLANG=C.UTF-8\n' >>"$GITHUB_ENV"
+    - uses: actions/setup-node@v4
+      with:
+        node-version: "20"
+    - uses: mamba-org/setup-micromamba@v2
+      with:
+        init-shell: none
