@@ -62,12 +62,13 @@ final class StartPatience {
 
     void tick() {
         long elapsedMs = begun.elapsedTimeMs();
+        boolean hasOtherVoters = division.getRaftConf().getAllPeers().size() > 1;
         if (phase == Phase.LEADERLESS && (isLed() || elapsedMs > LEADERLESS_MAX_MS)) {
             phase = Phase.RELUCTANT;
             reluctantUntilMs = reluctantUntilMs(elapsedMs);
             setTimeouts(1, FACTOR);
-        } else if (phase == Phase.LEADERLESS) {
-            // The very first timeout is short, because a new group has no leader to wait for; it has already begun.
+        } else if (phase == Phase.LEADERLESS || hasOtherVoters) {
+            // The short first timeout has begun. Ratis would keep it for votes: 2 ms if the settings name one member.
             RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(server.getProperties(), max(FACTOR));
             RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(server.getProperties(), min(FACTOR));
         }

@@ -14,7 +14,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,6 +66,27 @@ class StartPatienceTest {
         } finally {
             member.node.closeAbruptly();
         }
+    }
+
+    /** Its log may be the only one that can win, and Ratis retries a timed-out election with the same timeout. */
+    @Test
+    void aSoleInitialMemberWaitsForVotesOnceTheEnsembleHasGrown() throws Exception {
+        try (TestGroup group = new TestGroup(folder, 1).start()) {
+            RatisMembershipTest.addListener(group, group.join("n2"));
+            RatisMembershipTest.promote(group, "n2");
+            group.kill("n2");
+            group.kill("n1");
+
+            RaftServer restarted = group.start("n1", true).division().getRaftServer();
+
+            long configuredMs = group.timing.electionTimeoutMinMs();
+            await().atMost(TestGroup.LIMIT).until(() -> firstTimeoutMs(restarted) >= configuredMs);
+        }
+    }
+
+    private static long firstTimeoutMs(RaftServer server) {
+        return RaftServerConfigKeys.Rpc.firstElectionTimeoutMin(server.getProperties())
+                .toLong(TimeUnit.MILLISECONDS);
     }
 
     /** Each reaches the others through their relays. */
