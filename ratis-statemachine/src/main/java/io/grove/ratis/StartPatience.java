@@ -48,31 +48,25 @@ final class StartPatience {
         OVER
     }
 
-    /** Must be created before the server starts. */
+    /** Changes nothing yet, because a new group has no leader to wait for: its first timeout is short. */
     StartPatience(RaftServer server, RaftServer.Division division, RatisSettings settings) {
         this.server = server;
         this.division = division;
         this.timing = settings.timing();
-        if (settings.others().isEmpty()) {
-            phase = Phase.OVER; // A lone member waits for no votes, and patience would only delay it after a pause.
-        } else {
-            setTimeouts(FACTOR, FACTOR);
-        }
     }
 
+    /** Advances by at most one phase, so that Ratis never reads an old minimum that exceeds the new maximum. */
     void tick() {
         long elapsedMs = begun.elapsedTimeMs();
-        boolean hasOtherVoters = division.getRaftConf().getAllPeers().size() > 1;
-        if (phase == Phase.LEADERLESS && (isLed() || elapsedMs > LEADERLESS_MAX_MS)) {
+        // A lone voter waits for no votes, and patience would only delay it after a pause.
+        boolean isAlone = division.getRaftConf().getAllPeers().size() == 1;
+        if (phase == Phase.LEADERLESS && (isAlone || isLed() || elapsedMs > LEADERLESS_MAX_MS)) {
             phase = Phase.RELUCTANT;
-            reluctantUntilMs = reluctantUntilMs(elapsedMs);
+            reluctantUntilMs = isAlone ? 0 : reluctantUntilMs(elapsedMs);
             setTimeouts(1, FACTOR);
-        } else if (phase == Phase.LEADERLESS || hasOtherVoters) {
-            // The short first timeout has begun. Ratis would keep it for votes: 2 ms if the settings name one member.
-            RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(server.getProperties(), max(FACTOR));
-            RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(server.getProperties(), min(FACTOR));
-        }
-        if (phase == Phase.RELUCTANT && elapsedMs >= reluctantUntilMs) {
+        } else if (phase == Phase.LEADERLESS) {
+            setTimeouts(FACTOR, FACTOR);
+        } else if (phase == Phase.RELUCTANT && elapsedMs >= reluctantUntilMs) {
             phase = Phase.OVER;
             setTimeouts(1, 1);
         }
@@ -102,6 +96,9 @@ final class StartPatience {
     }
 
     private void setTimeouts(int minFactor, int maxFactor) {
+        // Ratis would keep the short first timeout for votes: 2 ms if the settings name one member.
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(server.getProperties(), max(maxFactor));
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(server.getProperties(), min(minFactor));
         if (!ElectionTimer.setTimeouts(division, min(minFactor), max(maxFactor))) {
             phase = Phase.OVER;
         }

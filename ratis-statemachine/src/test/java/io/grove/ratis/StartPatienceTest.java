@@ -55,20 +55,16 @@ class StartPatienceTest {
 
     @Test
     void aLoneMemberHasNoPatience() throws Exception {
-        Member lone = TestPeers.next("n1");
-        TestMember member = new TestMember(settings(lone.id(), List.of(lone), List.of()));
-        member.node.start();
-        try {
-            RaftServer.Division division = member.division();
-            new StartPatience(division.getRaftServer(), division, member.settings);
+        try (TestGroup group = new TestGroup(folder, 1).start()) {
+            RaftServer.Division division = group.awaitLeader().division();
 
-            assertThat(division.properties().maxRpcTimeoutMs()).isEqualTo(ELECTION_MAX_MS);
-        } finally {
-            member.node.closeAbruptly();
+            await().atMost(TestGroup.LIMIT)
+                    .until(() -> firstTimeoutMs(division) == group.timing.electionTimeoutMinMs()
+                            && division.properties().maxRpcTimeoutMs() == group.timing.electionTimeoutMaxMs());
         }
     }
 
-    /** Its log may be the only one that can win, and Ratis retries a timed-out election with the same timeout. */
+    /** Its log may be the only one that can win. Ratis has one timeout for a first election, and one for the others. */
     @Test
     void aSoleInitialMemberWaitsForVotesOnceTheEnsembleHasGrown() throws Exception {
         try (TestGroup group = new TestGroup(folder, 1).start()) {
@@ -77,15 +73,17 @@ class StartPatienceTest {
             group.kill("n2");
             group.kill("n1");
 
-            RaftServer restarted = group.start("n1", true).division().getRaftServer();
+            RaftServer.Division restarted = group.start("n1", true).division();
 
-            long configuredMs = group.timing.electionTimeoutMinMs();
-            await().atMost(TestGroup.LIMIT).until(() -> firstTimeoutMs(restarted) >= configuredMs);
+            long patientMs = 5L * group.timing.electionTimeoutMinMs();
+            await().atMost(TestGroup.LIMIT).until(() -> restarted.properties().minRpcTimeoutMs() == patientMs);
+            assertThat(firstTimeoutMs(restarted)).isEqualTo(patientMs);
         }
     }
 
-    private static long firstTimeoutMs(RaftServer server) {
-        return RaftServerConfigKeys.Rpc.firstElectionTimeoutMin(server.getProperties())
+    private static long firstTimeoutMs(RaftServer.Division division) {
+        return RaftServerConfigKeys.Rpc.firstElectionTimeoutMin(
+                        division.getRaftServer().getProperties())
                 .toLong(TimeUnit.MILLISECONDS);
     }
 
