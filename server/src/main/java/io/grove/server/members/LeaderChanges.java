@@ -236,7 +236,7 @@ final class LeaderChanges {
         }
     }
 
-    /** Whether a member is replaced by itself, because its data folder was lost. */
+    /** Whether a member is replaced at its own addresses, under its own ID or a new one. */
     private boolean isReturn(MemberChange.Replace replace, Membership before) {
         MemberChange.Applicant applicant = replace.applicant();
         if (!applicant.id().isEmpty()) {
@@ -271,7 +271,7 @@ final class LeaderChanges {
         }
         Member added = add(replace.applicant(), order);
         LOG.info("event=lost_member_returns member={} step=filled", id);
-        if (wasListener(found, before)) {
+        if (wasListener(id, found, before)) {
             return members.membership();
         }
         Membership after = promote(added.id(), order);
@@ -283,8 +283,7 @@ final class LeaderChanges {
      * After an interrupted return the list no longer shows whether a member had a vote, so the member is believed. It
      * may have been removed before it saw its vote in the list; then the number of voters is usually even.
      */
-    private static boolean wasListener(Description member, Membership list) {
-        MemberId id = member.self().id();
+    private static boolean wasListener(MemberId id, Description member, Membership list) {
         boolean isUntouched = list.contains(id) && !member.isAdmitted();
         return !list.hasVoter(id) && member.missesNoVote() && (isUntouched || hasOddVoters(list));
     }

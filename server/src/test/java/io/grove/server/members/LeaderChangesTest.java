@@ -94,6 +94,20 @@ class LeaderChangesTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"ABX/, AB/ AB/N ABN/", "ABC/X, ABC/ ABC/N", "AB/X, AB/ AB/N"})
+    void aNewIdAtTheOldAddressesTakesOverTheRole(String list, String expected) throws Exception {
+        Played ensemble = new Played(list, "", "");
+        ensemble.hasData = false;
+        ensemble.atX = new Member(new MemberId("N"), "X:1", "X:2", "X:3");
+        MemberChange sameHost =
+                new MemberChange.Replace(new MemberId("X"), new MemberChange.Applicant("", "", "X:2", ""));
+
+        assertThat(changes(ensemble).make(new ChangeOrder(sameHost, false, 0))).contains(ensemble.membership());
+
+        assertThat(String.join(" ", logged)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
     @CsvSource({"ABC/N, '', there is no member X", "AB/, '', there is no member X", "ABX/N, XN, has not caught up"})
     void nothingChangesWithoutAReason(String list, String dead, String refusal) {
         assertThatThrownBy(() -> replace(new Played(list, dead, dead)))
@@ -185,6 +199,7 @@ class LeaderChangesTest {
         private Membership list;
         private boolean hasData = true;
         private boolean missesNoVote = true;
+        private Member atX = member("X");
 
         Played(String first, String silent, String unreachable) {
             int slash = first.indexOf('/');
@@ -246,10 +261,11 @@ class LeaderChangesTest {
                 return CompletableFuture.failedFuture(
                         new ChangeRefusedException(RefusalReason.MEMBER_NOT_READY, "no answer"));
             }
+            Member found = id.equals("X") ? atX : member(id);
             return CompletableFuture.completedFuture(new Description(
-                    identity(member(id)),
+                    identity(found),
                     true,
-                    list.contains(new MemberId(id)) && (hasData || !logged.isEmpty()),
+                    list.contains(found.id()) && (hasData || !logged.isEmpty()),
                     Optional.of(LEADER),
                     list,
                     List.of(),
