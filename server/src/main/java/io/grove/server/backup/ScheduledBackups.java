@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * share the work, and need no messages for that. The leader waits longest, so that a follower does it if one can. A
  * backup that fails is logged and tried again, and never harms the member.
  *
- * <p>Only backups of this life of the ensemble count. One that is dated in the future says nothing about the age.
+ * <p>Only this ensemble's backups count, and none from before a move. One dated in the future has no known age.
  */
 public final class ScheduledBackups implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ScheduledBackups.class);
@@ -148,7 +148,8 @@ public final class ScheduledBackups implements AutoCloseable {
     /** Reads the plan of another program, and makes a backup if it is time. */
     void check() {
         outside.ifPresent(OutsideBackups::readPlan);
-        if (folder == null || !source.isCurrent().getAsBoolean()) {
+        boolean isMoving = source.state().get().move().isRunning();
+        if (folder == null || isMoving || !source.isCurrent().getAsBoolean()) {
             return;
         }
         try {
@@ -166,8 +167,11 @@ public final class ScheduledBackups implements AutoCloseable {
         Instant now = Instant.ofEpochMilli(ticker.wallMillis());
         // The clocks of members that share the folder differ a little.
         Instant latest = now.plusMillis(intervalMs / 20);
-        List<BackupFolder.Backup> backups = in.backups(
-                new SnapshotOrigin(source.ensemble().get(), source.state().get().zxid()), latest);
+        MachineState state = source.state().get();
+        SnapshotOrigin current = new SnapshotOrigin(source.ensemble().get(), state.zxid());
+        List<BackupFolder.Backup> backups = in.backups(current, latest).stream()
+                .filter(backup -> backup.origin().zxid() >= state.move().sourceZxid())
+                .toList();
         Optional<Instant> newest = backups.stream()
                 .map(BackupFolder.Backup::time)
                 .filter(time -> !time.isAfter(latest))

@@ -2,6 +2,8 @@ package io.grove.server.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.command.MoveProgress;
+import io.grove.machine.MachineState;
 import io.grove.server.config.ConfigLoader;
 import io.grove.server.sim.SimClock;
 import io.grove.server.sim.SimTime;
@@ -28,6 +30,7 @@ class ScheduledBackupsTest {
     private Optional<UUID> ensemble = Optional.of(new UUID(1, 2));
     private boolean isCurrent = true;
     private boolean leads;
+    private MachineState state = States.rich();
 
     @Test
     void theFirstOfAllThatShareAFolderMakesItAndTheLeaderLast() throws Exception {
@@ -91,6 +94,43 @@ class ScheduledBackupsTest {
     }
 
     @Test
+    void aMoveFromZooKeeperIsFollowedByABackup() throws Exception {
+        try (ScheduledBackups member = member("m1")) {
+            state = MachineState.EMPTY;
+            member.check();
+
+            clock.setWall(1_000);
+            state = moved(new MoveProgress(1, 1, States.rich().zxid(), false));
+            member.check();
+            assertThat(count()).as("none of half a tree").isEqualTo(1);
+
+            clock.setWall(2_000);
+            state = moved(new MoveProgress(1, 2, States.rich().zxid(), true));
+            member.check();
+            assertThat(folder).isDirectoryContaining("glob:**T221322Z-m1.grove");
+
+            clock.setWall(3_000);
+            member.check();
+            assertThat(folder).isDirectoryNotContaining("glob:**T221323Z-m1.grove");
+        }
+    }
+
+    private static MachineState moved(MoveProgress move) {
+        MachineState rich = States.rich();
+        return new MachineState(
+                rich.tree(),
+                rich.sessions(),
+                rich.quotas(),
+                rich.access(),
+                rich.zxid(),
+                rich.timeMs(),
+                rich.contentDigest(),
+                2,
+                move,
+                rich.footprint());
+    }
+
+    @Test
     void aMissingFolderHarmsNothing() throws Exception {
         try (ScheduledBackups member = member("m1")) {
             Files.delete(folder);
@@ -112,7 +152,7 @@ class ScheduledBackupsTest {
         return new ScheduledBackups(
                 ConfigLoader.load(flags).config(),
                 clock,
-                new ScheduledBackups.Source(States::rich, () -> ensemble, () -> isCurrent, () -> leads));
+                new ScheduledBackups.Source(() -> state, () -> ensemble, () -> isCurrent, () -> leads));
     }
 
     private long count() throws IOException {
