@@ -34,6 +34,7 @@ final class Chores implements AutoCloseable {
     private final Candidacy candidacy;
     private final DiskMonitor disk;
     private final RatisMutexMonitor lock;
+    private final FollowerGauges gauges;
     private final long committedBefore;
     private final List<Runnable> round;
 
@@ -67,12 +68,14 @@ final class Chores implements AutoCloseable {
         disk = new DiskMonitor(storage.disk(), storage.folder(), member, pressure, failStop);
         machine.beforeFlush(disk::beforeFlush);
         lock = new RatisMutexMonitor(division, (int) (LOCK_HELD_MS / CHORES_MS), disk::stalledMs, failStop);
+        gauges = new FollowerGauges(collaborators.meters(), membership::progress);
         round = List.of(
                 this::commitWhatWasKnown,
                 collaborators.leadership()::checkIfChanged,
                 watchdog::tick,
                 stepDown::tick,
                 candidacy::update,
+                gauges::update,
                 () -> CaughtUpMarks.set(division),
                 () -> collaborators
                         .membershipSeen()
@@ -153,5 +156,6 @@ final class Chores implements AutoCloseable {
         checks.shutdownNow();
         lockProbe.shutdownNow();
         disk.close();
+        gauges.close();
     }
 }

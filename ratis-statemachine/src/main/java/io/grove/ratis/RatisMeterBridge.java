@@ -4,7 +4,6 @@ import io.micrometer.core.instrument.Clock;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
-import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.util.List;
@@ -13,8 +12,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.apache.ratis.metrics.LongCounter;
 import org.apache.ratis.metrics.MetricRegistryInfo;
 import org.apache.ratis.metrics.RatisMetricRegistry;
@@ -63,9 +60,6 @@ final class RatisMeterBridge implements RatisMetricRegistry {
             new Chosen("grove.raft.log.unsynced.entries", "Log entries written but not yet synced to disk"),
             "log_worker.dataQueueSize",
             new Chosen("grove.raft.log.queued.tasks", "Log operations queued for the log writer"));
-
-    private static final Pattern FOLLOWER_MATCH = Pattern.compile("follower_(.+)_match_index");
-    private static final Pattern FOLLOWER_SILENCE = Pattern.compile("follower_(.+)_rpc_response_time");
 
     private final MetricRegistryInfo info;
     private final RatisMeters.@Nullable Member member;
@@ -125,45 +119,17 @@ final class RatisMeterBridge implements RatisMetricRegistry {
 
     @Override
     public <T> void gauge(String name, Supplier<Supplier<T>> gaugeSupplier) {
-        if (member == null) {
-            return;
-        }
-        // Micrometer would keep the former gauge, which says no more how far a member is that was added again.
-        remove(name);
         Chosen chosen = GAUGES.get(key(name));
-        if (chosen != null) {
+        if (chosen != null && member != null) {
+            // Micrometer would keep an earlier gauge of this name.
+            remove(name);
             Supplier<T> value = gaugeSupplier.get();
-            meters.put(name, register(member.meters(), chosen, () -> number(value.get()), List.of()));
-        } else if (component().equals("log_appender")) {
-            followerGauge(name, gaugeSupplier, member);
+            meters.put(
+                    name,
+                    Gauge.builder(chosen.name(), () -> number(value.get()))
+                            .description(chosen.meaning())
+                            .register(member.meters()));
         }
-    }
-
-    /** The leader's gauges for each follower. */
-    private <T> void followerGauge(String name, Supplier<Supplier<T>> gaugeSupplier, RatisMeters.Member member) {
-        Matcher match = FOLLOWER_MATCH.matcher(name);
-        Matcher silence = FOLLOWER_SILENCE.matcher(name);
-        if (match.matches()) {
-            Supplier<T> value = gaugeSupplier.get();
-            Chosen lag =
-                    new Chosen("grove.raft.follower.lag.entries", "Log entries not yet acknowledged by a follower");
-            Supplier<Number> entries = () -> Math.max(
-                    0, member.lastLogIndex().getAsLong() - number(value.get()).longValue());
-            meters.put(name, register(member.meters(), lag, entries, List.of("peer", match.group(1))));
-        } else if (silence.matches()) {
-            Supplier<T> value = gaugeSupplier.get();
-            Chosen age = new Chosen("grove.raft.follower.silence.seconds", "Time since a follower's last response");
-            Supplier<Number> seconds = () -> number(value.get()).doubleValue() / 1_000;
-            meters.put(name, register(member.meters(), age, seconds, List.of("peer", silence.group(1))));
-        }
-    }
-
-    private static Meter register(MeterRegistry meters, Chosen chosen, Supplier<Number> value, List<String> tags) {
-        return Gauge.builder(chosen.name(), value)
-                .description(chosen.meaning())
-                .tags(tags.toArray(String[]::new))
-                .strongReference(true)
-                .register(meters);
     }
 
     private static <T> Number number(T value) {
@@ -189,13 +155,9 @@ final class RatisMeterBridge implements RatisMetricRegistry {
         List.copyOf(meters.keySet()).forEach(this::remove);
     }
 
-    private String key(String name) {
-        return component() + "." + name;
-    }
-
     /** Ratis has two applications; the other one has a component of the same name, from which Grove uses no metric. */
-    private String component() {
-        return info.getMetricsComponentName();
+    private String key(String name) {
+        return info.getMetricsComponentName() + "." + name;
     }
 
     private static final class Count implements LongCounter {

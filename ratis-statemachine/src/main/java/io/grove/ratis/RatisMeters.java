@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.apache.ratis.metrics.MetricRegistries;
 import org.apache.ratis.metrics.MetricRegistryInfo;
 import org.apache.ratis.metrics.RatisMetricRegistry;
@@ -27,8 +26,8 @@ public final class RatisMeters extends MetricRegistries {
     /** Called by Ratis. */
     public RatisMeters() {}
 
-    /** A member in this process: the registry of its meters, the last index of its log, and a step after each sync. */
-    record Member(MeterRegistry meters, LongSupplier lastLogIndex, Runnable synced) {}
+    /** A member in this process: the registry of its meters, and a step after each sync. */
+    record Member(MeterRegistry meters, Runnable synced) {}
 
     /** Must be called before the member's Ratis server is built. */
     static void bind(String memberInGroup, Member member) {

@@ -59,8 +59,7 @@ final class RatisServer implements AutoCloseable {
         named = RaftPeers.of(new Membership(-1, false, settings.others(), List.of()));
         // Ratis gives its files the usual permissions, so this folder has to protect them.
         PrivateFiles.ensureFolder(guard.raftFolder());
-        RatisMeters.bind(
-                memberInGroup(), new RatisMeters.Member(meters, this::lastLogIndex, transport.syncedLog()::synced));
+        RatisMeters.bind(memberInGroup(), new RatisMeters.Member(meters, transport.syncedLog()::synced));
         try {
             server = RaftServer.newBuilder()
                     .setServerId(self)
@@ -95,10 +94,6 @@ final class RatisServer implements AutoCloseable {
 
     private String memberInGroup() {
         return RaftGroupMemberId.valueOf(self, groupId).toString();
-    }
-
-    private long lastLogIndex() {
-        return division.getRaftLog().getNextIndex() - 1;
     }
 
     CompletableFuture<?> askForSnapshot() {

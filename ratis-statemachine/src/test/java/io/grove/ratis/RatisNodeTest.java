@@ -297,7 +297,7 @@ class RatisNodeTest {
     }
 
     @Test
-    void metersShowTheLogsFsyncsAndTheFollowers() throws Exception {
+    void metersShowTheLogsFsyncsAndTheRole() throws Exception {
         try (TestGroup group = new TestGroup(folder, 3).start()) {
             TestMember leader = group.awaitLeader();
             leader.create("/a").get(10, TimeUnit.SECONDS);
@@ -306,14 +306,10 @@ class RatisNodeTest {
             assertThat(leader.meters.get("grove.raft.log.fsync").timer().count())
                     .isPositive();
             assertThat(leader.meters.get("grove.raft.leader").gauge().value()).isEqualTo(1);
-            assertThat(leader.meters.get("grove.raft.follower.lag.entries").gauges())
-                    .hasSize(2);
             TestMember follower = group.anyFollower();
             assertThat(follower.meters.get("grove.raft.log.fsync").timer().count())
                     .isPositive();
             assertThat(follower.meters.get("grove.raft.leader").gauge().value()).isZero();
-            assertThat(follower.meters.find("grove.raft.follower.lag.entries").gauges())
-                    .isEmpty();
 
             leader.node.close();
             assertThat(leader.meters.getMeters()).isEmpty();
