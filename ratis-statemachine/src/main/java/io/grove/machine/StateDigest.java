@@ -62,16 +62,6 @@ public final class StateDigest {
 
     private StateDigest() {}
 
-    /** Computes the digest from the whole state, in time proportional to its size. */
-    public static long recompute(MachineState state) {
-        return of(
-                contentOf(state.tree(), state.sessions(), state.quotas(), state.access()),
-                state.zxid(),
-                state.timeMs(),
-                state.featureLevel(),
-                state.move());
-    }
-
     static long of(long contentDigest, long zxid, long timeMs, int featureLevel, MoveProgress move) {
         Fingerprint fingerprint =
                 new Fingerprint(TAG_STATE).add(contentDigest).add(zxid).add(timeMs);

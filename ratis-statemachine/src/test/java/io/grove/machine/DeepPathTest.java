@@ -47,7 +47,7 @@ class DeepPathTest {
         Applied gone =
                 CoordinationMachine.apply(written.next(), 1, CommandEnvelope.ofEnsemble(deleted(path.toString())));
         assertThat(gone.result()).isEqualTo(new Result.Deleted());
-        assertThat(gone.next().digest()).isEqualTo(StateDigest.recompute(gone.next()));
+        assertThat(gone.next().digest()).isEqualTo(Invariants.recomputedDigest(gone.next()));
     }
 
     private static Stat parent() {

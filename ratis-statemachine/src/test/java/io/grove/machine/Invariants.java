@@ -22,12 +22,18 @@ import java.util.stream.StreamSupport;
 public final class Invariants {
     private Invariants() {}
 
+    /** Computes the digest from the whole state, in time proportional to its size. */
+    static long recomputedDigest(MachineState state) {
+        long content = StateDigest.contentOf(state.tree(), state.sessions(), state.quotas(), state.access());
+        return StateDigest.of(content, state.zxid(), state.timeMs(), state.featureLevel(), state.move());
+    }
+
     /** Checks one state. */
     public static void check(MachineState state) {
         checkPlaces(state);
         checkContents(state);
         require(
-                state.digest() == StateDigest.recompute(state),
+                state.digest() == recomputedDigest(state),
                 "APPLY_IS_DETERMINISTIC",
                 () -> "the digest kept by the commands is not that of the state");
         require(
