@@ -58,7 +58,7 @@ final class Chores implements AutoCloseable {
         RatisMembership membership = member.membership();
         RatisStateMachine machine = (RatisStateMachine) division.getStateMachine();
         FailStop failStop = collaborators.failStop();
-        patience = new StartPatience(server, division, settings);
+        patience = new StartPatience(division, settings);
         watchdog = new Watchdog(server, division, settings.timing().peerSilenceMs(), contact, failStop);
         StepDownMonitor stepDown = new StepDownMonitor(division, majority, membership, settings.timing());
         candidacy = new Candidacy(division, () -> standing.admission() == Admissions.JOINING);

@@ -36,11 +36,13 @@ final class FollowerGauges implements AutoCloseable {
     }
 
     private MultiGauge.Row<?> row(MemberId id, ToDoubleFunction<Progress> value) {
-        return MultiGauge.Row.of(Tags.of("peer", id.value()), () -> followers.get().stream()
-                .filter(follower -> follower.member().equals(id))
-                .mapToDouble(value)
-                .findAny()
-                .orElse(Double.NaN));
+        return MultiGauge.Row.of(
+                Tags.of("peer", id.value()),
+                () -> followers.get().stream()
+                        .filter(follower -> follower.member().equals(id))
+                        .mapToDouble(value)
+                        .findAny()
+                        .orElse(Double.NaN));
     }
 
     @Override

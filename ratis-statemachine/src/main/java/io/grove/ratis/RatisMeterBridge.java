@@ -126,14 +126,10 @@ final class RatisMeterBridge implements RatisMetricRegistry {
             Supplier<T> value = gaugeSupplier.get();
             meters.put(
                     name,
-                    Gauge.builder(chosen.name(), () -> number(value.get()))
+                    Gauge.builder(chosen.name(), () -> value.get() instanceof Number number ? number : Double.NaN)
                             .description(chosen.meaning())
                             .register(member.meters()));
         }
-    }
-
-    private static <T> Number number(T value) {
-        return value instanceof Number number ? number : Double.NaN;
     }
 
     @Override

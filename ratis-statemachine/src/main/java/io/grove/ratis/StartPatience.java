@@ -1,11 +1,12 @@
 package io.grove.ratis;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
 import io.grove.ratis.folder.RatisSettings;
 import io.grove.ratis.inside.ElectionTimer;
-import java.util.concurrent.TimeUnit;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.RaftServerConfigKeys.Rpc;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.TimeDuration;
@@ -35,7 +36,6 @@ final class StartPatience {
 
     private static final long RELUCTANT_MAX_MS = 60_000;
 
-    private final RaftServer server;
     private final RaftServer.Division division;
     private final RatisSettings.Timing timing;
     private final Timestamp begun = Timestamp.currentTime();
@@ -49,8 +49,7 @@ final class StartPatience {
     }
 
     /** Changes nothing yet, because a new group has no leader to wait for: its first timeout is short. */
-    StartPatience(RaftServer server, RaftServer.Division division, RatisSettings settings) {
-        this.server = server;
+    StartPatience(RaftServer.Division division, RatisSettings settings) {
         this.division = division;
         this.timing = settings.timing();
     }
@@ -96,19 +95,13 @@ final class StartPatience {
     }
 
     private void setTimeouts(int minFactor, int maxFactor) {
+        TimeDuration min = TimeDuration.valueOf((long) minFactor * timing.electionTimeoutMinMs(), MILLISECONDS);
+        TimeDuration max = TimeDuration.valueOf((long) maxFactor * timing.electionTimeoutMaxMs(), MILLISECONDS);
         // Ratis would keep the short first timeout for votes: 2 ms if the settings name one member.
-        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(server.getProperties(), max(maxFactor));
-        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(server.getProperties(), min(minFactor));
-        if (!ElectionTimer.setTimeouts(division, min(minFactor), max(maxFactor))) {
+        Rpc.setFirstElectionTimeoutMax(division.getRaftServer().getProperties(), max);
+        Rpc.setFirstElectionTimeoutMin(division.getRaftServer().getProperties(), min);
+        if (!ElectionTimer.setTimeouts(division, min, max)) {
             phase = Phase.OVER;
         }
-    }
-
-    private TimeDuration min(int factor) {
-        return TimeDuration.valueOf((long) factor * timing.electionTimeoutMinMs(), TimeUnit.MILLISECONDS);
-    }
-
-    private TimeDuration max(int factor) {
-        return TimeDuration.valueOf((long) factor * timing.electionTimeoutMaxMs(), TimeUnit.MILLISECONDS);
     }
 }
