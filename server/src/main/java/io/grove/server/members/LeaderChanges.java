@@ -1,5 +1,6 @@
 package io.grove.server.members;
 
+import io.grove.replication.Identity;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
 import io.grove.replication.Membership;
@@ -153,11 +154,14 @@ final class LeaderChanges {
         }
     }
 
-    /** Waits a short time until a member reports that it was admitted; returns whether it does. */
+    /** Waits a short time until a member reports its current admission; returns whether it does. */
     private boolean noted(Member member) {
         return steps.waited(PROBE_MS, () -> {
             try {
-                return describe(member.peerAddress()).isAdmitted();
+                Description found = describe(member.peerAddress());
+                long listed = members.admissions().getOrDefault(member.id(), 0L);
+                return found.isAdmitted()
+                        && !(found.greets() && found.identity().admission() < listed);
             } catch (ChangeRefusedException e) {
                 return false;
             }
@@ -169,7 +173,8 @@ final class LeaderChanges {
         find(now, id);
         Membership wanted = with(now, without(now.voters(), id), without(now.listeners(), id));
         steps.requireQuorum(wanted, order.isForced());
-        if (handedOver(id)) {
+        if (id.equals(self)) {
+            lead(Optional.empty());
             return Optional.empty();
         }
         return Optional.of(steps.commit(now, wanted));
@@ -261,7 +266,7 @@ final class LeaderChanges {
             throws ChangeRefusedException {
         MemberId id = replace.id();
         Description found = describe(replace.applicant().peerAddress());
-        boolean isEmpty = !found.isAdmitted();
+        boolean isEmpty = isEmpty(found, before);
         if (before.hasVoter(id) && !isEmpty) {
             throw new ChangeRefusedException(RefusalReason.MEMBER_EXISTS, "member " + id + " is a voter with data");
         }
@@ -279,22 +284,20 @@ final class LeaderChanges {
         return after;
     }
 
+    /** A listed listener that is being filled admits itself, and a removal would make that admission stale. */
+    private static boolean isEmpty(Description member, Membership list) {
+        boolean isListener =
+                list.listeners().stream().map(Member::id).anyMatch(member.self().id()::equals);
+        return !member.isAdmitted() && !(isListener && member.identity().admission() == Identity.JOINING);
+    }
+
     /**
      * After an interrupted return the list no longer shows whether a member had a vote, so the member is believed. It
      * may have been removed before it saw its vote in the list; then the number of voters is usually even.
      */
     private static boolean wasListener(MemberId id, Description member, Membership list) {
-        boolean isUntouched = list.contains(id) && !member.isAdmitted();
+        boolean isUntouched = list.contains(id) && isEmpty(member, list);
         return !list.hasVoter(id) && member.missesNoVote() && (isUntouched || hasOddVoters(list));
-    }
-
-    /** Transfers leadership if this member is the one to remove; returns whether it no longer leads. */
-    private boolean handedOver(MemberId id) throws ChangeRefusedException {
-        if (!id.equals(self)) {
-            return false;
-        }
-        lead(Optional.empty());
-        return true;
     }
 
     private void lead(Optional<MemberId> requested) throws ChangeRefusedException {

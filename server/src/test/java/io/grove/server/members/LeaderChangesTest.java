@@ -36,6 +36,8 @@ class LeaderChangesTest {
     private static final MemberId LEADER = new MemberId("A");
     private static final MemberChange REPLACEMENT =
             new MemberChange.Replace(new MemberId("X"), new MemberChange.Applicant("", "", "N:2", ""));
+    private static final MemberChange RETURN =
+            new MemberChange.Replace(new MemberId("X"), new MemberChange.Applicant("", "", "X:2", ""));
 
     private final SimTime time = new SimTime();
     private final List<String> logged = new ArrayList<>();
@@ -85,12 +87,36 @@ class LeaderChangesTest {
         Played ensemble = new Played(list, "", "");
         ensemble.hasData = hasData;
         ensemble.missesNoVote = missesNoVote;
-        MemberChange itself =
-                new MemberChange.Replace(new MemberId("X"), new MemberChange.Applicant("", "", "X:2", ""));
 
-        assertThat(changes(ensemble).make(new ChangeOrder(itself, false, 0))).contains(ensemble.membership());
+        assertThat(changes(ensemble).make(new ChangeOrder(RETURN, false, 0))).contains(ensemble.membership());
 
         assertThat(String.join(" ", logged)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"AB/X, false, ABX/", "AB/X, true, ABX/", "ABC/X, true, ''"})
+    void aListenerThatIsBeingFilledIsNotRemoved(String list, boolean missesNoVote, String expected) throws Exception {
+        Played ensemble = new Played(list, "", "");
+        ensemble.hasData = false;
+        ensemble.isJoining = true;
+        ensemble.missesNoVote = missesNoVote;
+        time.schedule(() -> ensemble.hasData = true, 200);
+
+        assertThat(changes(ensemble).make(new ChangeOrder(RETURN, false, 0))).isPresent();
+
+        assertThat(String.join(" ", logged)).isEqualTo(expected);
+    }
+
+    @Test
+    void aMemberWithAnEarlierAdmissionGetsNoVote() {
+        Played ensemble = new Played("AB/X", "", "");
+        ensemble.missesNoVote = false;
+        ensemble.admissions = Map.of(new MemberId("X"), 7L);
+
+        assertThatThrownBy(() -> changes(ensemble).make(new ChangeOrder(RETURN, false, 0)))
+                .hasMessageContaining("did not confirm its admission");
+
+        assertThat(logged).isEmpty();
     }
 
     @ParameterizedTest
@@ -99,10 +125,8 @@ class LeaderChangesTest {
         Played ensemble = new Played(list, "", "");
         ensemble.hasData = false;
         ensemble.atX = new Member(new MemberId("N"), "X:1", "X:2", "X:3");
-        MemberChange sameHost =
-                new MemberChange.Replace(new MemberId("X"), new MemberChange.Applicant("", "", "X:2", ""));
 
-        assertThat(changes(ensemble).make(new ChangeOrder(sameHost, false, 0))).contains(ensemble.membership());
+        assertThat(changes(ensemble).make(new ChangeOrder(RETURN, false, 0))).contains(ensemble.membership());
 
         assertThat(String.join(" ", logged)).isEqualTo(expected);
     }
@@ -199,6 +223,8 @@ class LeaderChangesTest {
         private Membership list;
         private boolean hasData = true;
         private boolean missesNoVote = true;
+        private Map<MemberId, Long> admissions = Map.of();
+        private boolean isJoining;
         private Member atX = member("X");
 
         Played(String first, String silent, String unreachable) {
@@ -220,12 +246,18 @@ class LeaderChangesTest {
         }
 
         private Identity identity(Member member) {
-            return new Identity("test", groupId(), Affiliation.NONE, member, 0);
+            long admission = member.equals(atX) && isJoining && !hasData ? Identity.JOINING : 0;
+            return new Identity("test", groupId(), Affiliation.NONE, member, admission);
         }
 
         @Override
         public Membership membership() {
             return list;
+        }
+
+        @Override
+        public Map<MemberId, Long> admissions() {
+            return admissions;
         }
 
         @Override
