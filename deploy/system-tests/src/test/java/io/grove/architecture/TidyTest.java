@@ -30,7 +30,7 @@ class TidyTest {
 
     private static final String NOWHERE = "";
     private static final String MEASURING =
-            "|deploy/bench/(Handover|History|Policy).java|deploy/helm/tests/runner/Witness.java";
+            "|deploy/bench/(Handover|History|Policy).java|deploy/helm/tests/runner/Witness.java|deploy/site/.*";
     private static final String OWN_CLOCK =
             ".*/io/grove/(server/time|client|cli|ensemble|migration|tools|deploy|bench)/.*" + MEASURING;
     private static final String MAY_SLEEP =

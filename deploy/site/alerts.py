@@ -1,0 +1,122 @@
+"""Prometheus with the shipped alerts, sixty times faster, and the rule that only an incident may fire one."""
+
+import contextlib
+import json
+import re
+import threading
+import time
+import urllib.parse
+import urllib.request
+from collections import Counter
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+from ensemble import ADMIN_PASSWORD, ADMIN_PORT
+from hosts import HOSTS
+from run import REPOSITORY, Run, replace
+
+BACKUP_METRICS = "127.0.0.1:9291"
+
+_ADDRESS = "127.0.0.1:9090"
+_SPEED = 60
+_SCRAPE_SECONDS = 2
+_SHORTEST_SECONDS = 5 * _SCRAPE_SECONDS
+_RESOLVE_SECONDS = 30
+_UNIT_SECONDS = {"m": 60, "h": 3600, "d": 86_400}
+
+
+def accelerate(rules: str) -> str:
+    """Shorten the rules' waiting times, ranges and forecasts. Thresholds stay."""
+
+    def shorter(match: re.Match[str]) -> str:
+        return f"{match[1]}{max(_SHORTEST_SECONDS, int(match[2]) * _UNIT_SECONDS[match[3]] // _SPEED)}s"
+
+    rules = re.sub(r"(for: |\[|offset )(\d+)([mhd])\b", shorter, rules)
+    return re.sub(r"(predict_linear\(.*?\], )(\d+)", lambda match: f"{match[1]}{int(match[2]) // _SPEED}", rules)
+
+
+def memories(rules: str) -> dict[str, int]:
+    """Return how many seconds each alert of the accelerated rules looks back."""
+    found = re.findall(r"- alert: (\w+)(.*?)labels:", rules, re.DOTALL)
+    return {name: max(map(int, re.findall(r"\[(\d+)s\]", text)), default=0) for name, text in found}
+
+
+class Alerts:
+    """Thread-safe."""
+
+    def __init__(self, run: Run, program: Path, ca: Path) -> None:
+        """Start Prometheus, and watch it."""
+        self.fired: Counter[str] = Counter()
+        self.elections: list[float] = []
+        """When a new term was seen, on the monotonic clock."""
+        self._run = run
+        self._guard = threading.Lock()
+        self._causes: Counter[str] = Counter()
+        self._tolerated_until: dict[str, float] = {}
+        self._firing: set[str] = set()
+        self._term = ""
+        rules = accelerate((REPOSITORY / "deploy/monitoring/alerts.yaml").read_text())
+        self._memories = memories(rules)
+        replace(run.folder / "alerts.yaml", rules)
+        members = {
+            "job_name": "grove",
+            "scheme": "https",
+            "tls_config": {"ca_file": str(ca)},
+            "basic_auth": {"username": "prometheus", "password": ADMIN_PASSWORD},
+            "static_configs": [{"targets": [f"{host.name}:{ADMIN_PORT}" for host in HOSTS]}],
+        }
+        backup = {"job_name": "continuous-backup", "static_configs": [{"targets": [BACKUP_METRICS]}]}
+        intervals = dict.fromkeys(("scrape_interval", "evaluation_interval"), f"{_SCRAPE_SECONDS}s")
+        settings = {"global": intervals, "rule_files": ["alerts.yaml"], "scrape_configs": [members, backup]}
+        replace(run.folder / "prometheus.yml", json.dumps(settings))
+        run.start("prometheus", [program, "--config.file=prometheus.yml", f"--web.listen-address={_ADDRESS}"])
+        run.wait("Prometheus scrapes", self._has_started)
+        run.repeat("the watch on alerts", 1, self._look)
+
+    def _query(self, query: str) -> list[dict[str, Any]]:
+        url = f"http://{_ADDRESS}/api/v1/query?{urllib.parse.urlencode({'query': query})}"
+        with urllib.request.urlopen(url, timeout=60) as response:
+            return list(json.load(response)["data"]["result"])
+
+    def _has_started(self) -> bool:
+        try:
+            return bool(self._query("grove_raft_term"))
+        except OSError:
+            return False
+
+    def _look(self) -> None:
+        now = time.monotonic()
+        for result in self._query("max(grove_raft_term)"):
+            if result["value"][1] != self._term:
+                self._term = result["value"][1]
+                self.elections.append(now)
+        firing = {found["metric"]["alertname"]: found["metric"] for found in self._query('ALERTS{alertstate="firing"}')}
+        with self._guard:
+            self.fired.update(firing.keys() - self._firing)
+            self._firing = set(firing)
+            for name, labels in firing.items():
+                if not self._causes[name] and now > self._tolerated_until.get(name, 0):
+                    self._run.violation(f"an alert fires without a cause: {labels}")
+
+    @contextlib.contextmanager
+    def causing(self, *names: str) -> Iterator[None]:
+        """Tolerate these alerts during an incident, and afterwards for as long as they look back."""
+        with self._guard:
+            self._causes.update(names)
+        yield
+        with self._guard:
+            self._causes.subtract(names)
+            for name in names:
+                self._tolerated_until[name] = time.monotonic() + self._memories[name] + _RESOLVE_SECONDS
+
+    def expect(self, name: str, seconds: float = 120) -> None:
+        """Wait for an alert that an incident has to fire."""
+        if self._run.becomes(lambda: name in self._firing, seconds):
+            self._run.say(f"    {name} fires")
+        else:
+            self._run.violation(f"{name} has not fired within {seconds} s")
+
+    def are_quiet(self) -> bool:
+        """Return whether only alerts fire that look back for minutes."""
+        return all(self._memories[name] > _SPEED for name in self._firing)

@@ -1,0 +1,27 @@
+"""The rule for a resource that stays flat."""
+
+from collections.abc import Sequence
+from statistics import median
+
+SAMPLES_MIN = 9
+TOLERANCES = {
+    "heap, MiB": 4,
+    "resident memory, MiB": 32,
+    "threads": 6,
+    "file descriptors": 12,
+    "disk, MiB": 24,
+    "metric series": 60,
+}
+"""For each resource, how far a flat series may still rise."""
+
+
+def growth(resource: str, values: Sequence[float]) -> str | None:
+    """Describe the growth from the middle third of the samples to the last third, unless it is tolerable.
+
+    The first third is left out, because caches and retention limits fill at first.
+    """
+    third = len(values) // 3
+    middle, last = median(values[-2 * third : -third]), median(values[-third:])
+    if last - middle <= max(TOLERANCES[resource], middle / 10):
+        return None
+    return f"{resource} grows from {middle:.0f} to {last:.0f}"
