@@ -10,9 +10,11 @@ import io.grove.ratis.transport.SnapshotSource;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
+import org.apache.ratis.protocol.exceptions.TimeoutIOException;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -36,6 +38,9 @@ import org.slf4j.LoggerFactory;
  */
 final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RatisSnapshots.class);
+
+    /** Ratis never cancels a request's timer, so a timeout may belong to an earlier request. */
+    private static final int TIMEOUTS_MAX = 4;
 
     private final SnapshotStore store;
     private final SnapshotSchedule schedule;
@@ -68,6 +73,7 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
 
     private static final class Job {
         private final CompletableFuture<Long> published = new CompletableFuture<>();
+        private final AtomicInteger timeouts = new AtomicInteger();
         private boolean isCaptured;
         private WeakReference<MachineState> state = new WeakReference<>(null);
         private volatile boolean isCancelled;
@@ -217,10 +223,13 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
 
     private void callRatis(Job mine) {
         CompletableFuture<?> unused = ratisSnapshot.get().whenComplete((reply, failure) -> {
-            if (failure != null) {
-                fail(mine, failure);
-            } else {
+            if (failure == null) {
                 replied(mine);
+            } else if (failure.getCause() instanceof TimeoutIOException
+                    && mine.timeouts.incrementAndGet() < TIMEOUTS_MAX) {
+                callRatis(mine);
+            } else {
+                fail(mine, failure);
             }
         });
     }

@@ -88,24 +88,7 @@ final class PlayedPeers implements AppliedListener, AutoCloseable {
         Member self = TestPeers.next("n1");
         port = Integer.parseInt(self.raftAddress().substring(self.raftAddress().indexOf(':') + 1));
         List<Member> members = List.of(self, at("n2", n2), at("n3", n3));
-        RatisSettings.Storage storage = new RatisSettings.Storage(
-                folder,
-                true,
-                RatisSettings.Disk.DEFAULT,
-                new RatisSettings.Log(1 << 20, 8 << 20, 64 << 10, 0, Long.MAX_VALUE),
-                TestGroup.ON_DEMAND,
-                null,
-                0,
-                RatisSettings.History.OFF);
-        RatisSettings settings = new RatisSettings(
-                "test",
-                new MemberId("n1"),
-                members,
-                "127.0.0.1",
-                storage,
-                new RatisSettings.Timing(200, 1_000, 2_000, 10_000, 0),
-                PeerTls.OFF,
-                PeerRoute.NONE);
+        RatisSettings settings = settings(folder, members);
         peers = members.stream()
                 .map(member -> {
                     RaftPeer.Builder peer = RaftPeer.newBuilder()
@@ -130,10 +113,7 @@ final class PlayedPeers implements AppliedListener, AutoCloseable {
                         .toParameters())
                 .setStateMachine(new RatisStateMachine(
                         new RatisSnapshots(
-                                settings,
-                                new HistoryFiles(storage.folder(), storage.folder(), () -> ""),
-                                FeatureLevel.KNOWN,
-                                null),
+                                settings, new HistoryFiles(folder, folder, () -> ""), FeatureLevel.KNOWN, null),
                         this,
                         failStop,
                         () -> {},
@@ -141,6 +121,27 @@ final class PlayedPeers implements AppliedListener, AutoCloseable {
                 .build();
         server.start();
         division = server.getDivision(groupId);
+    }
+
+    static RatisSettings settings(Path folder, List<Member> members) {
+        RatisSettings.Storage storage = new RatisSettings.Storage(
+                folder,
+                true,
+                RatisSettings.Disk.DEFAULT,
+                new RatisSettings.Log(1 << 20, 8 << 20, 64 << 10, 0, Long.MAX_VALUE),
+                TestGroup.ON_DEMAND,
+                null,
+                0,
+                RatisSettings.History.OFF);
+        return new RatisSettings(
+                "test",
+                new MemberId("n1"),
+                members,
+                "127.0.0.1",
+                storage,
+                new RatisSettings.Timing(200, 1_000, 2_000, 10_000, 0),
+                PeerTls.OFF,
+                PeerRoute.NONE);
     }
 
     @Override
