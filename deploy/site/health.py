@@ -11,6 +11,8 @@ _SETTLE_SECONDS = 10
 _HEALTHY_SECONDS = 15
 _QUIET_LOGS = (*(f"host{host.number}" for host in HOSTS), "java", "python", "typescript", "go", "backup")
 _INFORMATION = re.compile(r"\S+ (INFO|wrote the full backup) .*")
+_EARLIER_EVENTS = re.compile(r"(Grove\w+: .* in the last \d+ min.*\n  next: .*\n)+")
+"""The doctor looks back 15 minutes, at earlier episodes. The alerts of the same names check those events."""
 
 
 def recover(site: Installation) -> None:
@@ -34,7 +36,7 @@ def observe(site: Installation) -> None:
     time.sleep(max(0, began + _HEALTHY_SECONDS - time.monotonic()))
 
     problems = [failure for failures, earlier in reporters for failure in failures[earlier:]]
-    if doctor.returncode != 0:
+    if doctor.returncode != 0 and not _EARLIER_EVENTS.fullmatch(doctor.stdout):
         problems.append(f"grove doctor: {doctor.stdout}{doctor.stderr}")
     problems += [f"{name} does not work" for name in applications.idle_since(began)]
     for name, application in applications.running.items():

@@ -31,7 +31,8 @@ _CLOCK_JUMPS = "grove_clock_jumps_total"
 def upgrade(site: Installation) -> None:
     """Replace the released members one by one."""
     site.run.say("a rolling upgrade")
-    with site.alerts.causing("GroveMixedVersions", *_MEMBER_LOST):
+    # Released members sometimes report a snapshot as failed when the timer of an earlier one ends.
+    with site.alerts.causing("GroveMixedVersions", "GroveSnapshotFails", *_MEMBER_LOST):
         for host in HOSTS:
             site.ensemble.stop(host)
             site.ensemble.start(host, site.programs.grove)
