@@ -6,8 +6,10 @@ groups:
   - name: grove
     rules:
       - alert: GroveNoLeader
-        # A member that answers no scrape counts as one that does not lead.
-        expr: max by (job, namespace) (grove_raft_leader or 0 * up{job=~".*grove.*"}) == 0
+        # A member that answers no scrape counts as one that does not lead, unless a follower is in contact with it.
+        expr: >-
+          max by (job, namespace) (grove_raft_leader or 0 * up{job=~".*grove.*"}) == 0
+          unless on (job, namespace) grove_member_in_contact == 1
         for: 1m
         labels:
           severity: critical

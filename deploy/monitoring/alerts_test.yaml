@@ -10,6 +10,8 @@ tests:
     input_series:
       - series: 'grove_raft_leader{job="grove", instance="m1"}'
         values: '1x2 0x10'
+      - series: 'grove_member_in_contact{job="grove", instance="m1"}'
+        values: '1x2 0x10'
       - series: 'up{job="grove", instance="m2"}'
         values: '0x12'
     promql_expr_test:
@@ -31,6 +33,20 @@ tests:
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 5m
+        exp_samples: []
+  # The leader's certificate has expired, so it answers no scrape. Its connections to the followers still work.
+  - name: "GroveNoLeader is silent while a follower is in contact"
+    interval: 30s
+    input_series:
+      - series: 'up{job="grove", instance="m1"}'
+        values: '0x8'
+      - series: 'grove_raft_leader{job="grove", instance="m2"}'
+        values: '0x8'
+      - series: 'grove_member_in_contact{job="grove", instance="m2"}'
+        values: '1x8'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 3m
         exp_samples: []
   # Namespace a runs. The members in b vanish, those in c never answered, and the job of d lacks "grove" in its name.
   - name: "GroveNotScraped fires"
