@@ -38,6 +38,7 @@ final class RatisServer implements AutoCloseable {
 
     private final RaftPeerId self;
     private final RaftGroupId groupId;
+    private final String memberInGroup;
     private final List<RaftPeer> named;
     private final RaftServer server;
     private final RaftServer.Division division;
@@ -56,10 +57,11 @@ final class RatisServer implements AutoCloseable {
         RatisExit.disable();
         self = RaftPeerId.valueOf(settings.self().value());
         groupId = RaftGroupId.valueOf(guard.standing().groupId());
+        memberInGroup = RaftGroupMemberId.valueOf(self, groupId).toString();
         named = RaftPeers.of(new Membership(-1, false, settings.others(), List.of()));
         // Ratis gives its files the usual permissions, so this folder has to protect them.
         PrivateFiles.ensureFolder(guard.raftFolder());
-        RatisMeters.bind(memberInGroup(), new RatisMeters.Member(meters, transport.syncedLog()::synced));
+        RatisMeters.bind(memberInGroup, new RatisMeters.Member(meters, transport.syncedLog()::synced));
         try {
             server = RaftServer.newBuilder()
                     .setServerId(self)
@@ -89,11 +91,7 @@ final class RatisServer implements AutoCloseable {
     }
 
     void unbindMeters() {
-        RatisMeters.unbind(memberInGroup());
-    }
-
-    private String memberInGroup() {
-        return RaftGroupMemberId.valueOf(self, groupId).toString();
+        RatisMeters.unbind(memberInGroup);
     }
 
     CompletableFuture<?> askForSnapshot() {

@@ -10,7 +10,6 @@ import io.grove.ratis.transport.SnapshotSource;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
@@ -40,7 +39,7 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
     private static final Logger LOG = LoggerFactory.getLogger(RatisSnapshots.class);
 
     /** Ratis never cancels a request's timer, so a timeout may belong to an earlier request. */
-    private static final int TIMEOUTS_MAX = 4;
+    private static final int ATTEMPTS = 4;
 
     private final SnapshotStore store;
     private final SnapshotSchedule schedule;
@@ -73,7 +72,6 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
 
     private static final class Job {
         private final CompletableFuture<Long> published = new CompletableFuture<>();
-        private final AtomicInteger timeouts = new AtomicInteger();
         private boolean isCaptured;
         private WeakReference<MachineState> state = new WeakReference<>(null);
         private volatile boolean isCancelled;
@@ -217,17 +215,16 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
             job = mine;
             schedule.attempted();
         }
-        callRatis(mine);
+        callRatis(mine, ATTEMPTS);
         return mine.published.copy();
     }
 
-    private void callRatis(Job mine) {
+    private void callRatis(Job mine, int attempts) {
         CompletableFuture<?> unused = ratisSnapshot.get().whenComplete((reply, failure) -> {
             if (failure == null) {
                 replied(mine);
-            } else if (failure.getCause() instanceof TimeoutIOException
-                    && mine.timeouts.incrementAndGet() < TIMEOUTS_MAX) {
-                callRatis(mine);
+            } else if (failure.getCause() instanceof TimeoutIOException && attempts > 1) {
+                callRatis(mine, attempts - 1);
             } else {
                 fail(mine, failure);
             }
@@ -247,7 +244,7 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
         if (mine.written == null) {
             mine.published.complete(latestIndex());
         } else {
-            callRatis(mine);
+            callRatis(mine, ATTEMPTS);
         }
     }
 
@@ -335,7 +332,7 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
                 publish(mine, info);
                 mine.published.complete(at.getIndex());
             } else {
-                callRatis(mine);
+                callRatis(mine, ATTEMPTS);
             }
         } catch (IOException | RuntimeException | Error e) {
             fail(mine, e);
