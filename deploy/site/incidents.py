@@ -171,7 +171,9 @@ def delete_and_undo(site: Installation, random: Random) -> None:
 def rotate_secret(site: Installation, _: Random) -> None:
     """Give the Python application a new secret, and revoke the one that it uses."""
     site.run.say("  the secret of billing is rotated")
-    site.ensemble.issue_secret("billing")
+    # The old client cannot close its session, so its place in the lock's queue has to expire.
+    with site.applications.stalling("billing"):
+        site.ensemble.issue_secret("billing")
 
 
 def expire_tokens(site: Installation, _: Random) -> None:

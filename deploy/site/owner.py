@@ -65,7 +65,8 @@ class Owner:
         arguments = next(self._commands)
         command = [str(self._ensemble.launcher), *arguments, f"--auth-file={self.auth_file}"]
         result = self._run.attempt(command, self._ensemble.environment(None))
-        if "shipping" not in result.stdout:
+        may_be_empty = arguments[0] == "locks"
+        if result.returncode != 0 or not (may_be_empty or "shipping" in result.stdout):
             self.failures.append(f"grove {arguments[0]} does not show the tenant: {result.stderr}")
         self._inspect(f"grove {arguments[0]}", result.stdout + result.stderr)
 

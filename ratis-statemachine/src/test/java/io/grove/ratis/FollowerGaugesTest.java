@@ -3,8 +3,13 @@ package io.grove.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.grove.replication.MemberId;
+import io.grove.replication.Progress;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -42,6 +47,23 @@ class FollowerGaugesTest {
             assertThat(peers(leader, LAG)).containsExactly("n2");
             leader.node.close();
             assertThat(leader.meters.getMeters()).isEmpty();
+        }
+    }
+
+    @Test
+    void aMemberThatIsAddedAgainShowsItsNewLag() {
+        MeterRegistry meters = new SimpleMeterRegistry();
+        List<Progress> followers = new ArrayList<>();
+        try (FollowerGauges gauges = new FollowerGauges(meters, () -> followers)) {
+            for (long lag : new long[] {7, 3}) {
+                followers.add(new Progress(new MemberId("n2"), lag, 0));
+                gauges.update();
+                assertThat(meters.get(LAG).tag("peer", "n2").gauge().value()).isEqualTo(lag);
+
+                followers.clear();
+                gauges.update();
+                assertThat(meters.getMeters()).isEmpty();
+            }
         }
     }
 
