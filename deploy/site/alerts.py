@@ -70,7 +70,8 @@ class Alerts:
         intervals = dict.fromkeys(("scrape_interval", "evaluation_interval"), f"{_SCRAPE_SECONDS}s")
         settings = {"global": intervals, "rule_files": ["alerts.yaml"], "scrape_configs": [members, backup]}
         replace(run.folder / "prometheus.yml", json.dumps(settings))
-        run.start("prometheus", [program, "--config.file=prometheus.yml", f"--web.listen-address={_ADDRESS}"])
+        options = ["--config.file=prometheus.yml", "--storage.tsdb.path=metrics", f"--web.listen-address={_ADDRESS}"]
+        run.start("prometheus", [program, *options])
         run.wait("Prometheus scrapes", self._has_started)
         run.repeat("the watch on alerts", 1, self._look)
 
