@@ -83,12 +83,7 @@ final class LeaderChanges {
         if (taken.isPresent()) {
             throw exists(taken.get());
         }
-        Description found = describe(applicant.peerAddress());
-        if (!applicant.matches(found.self())) {
-            throw new ChangeRefusedException(
-                    RefusalReason.MEMBER_NOT_READY,
-                    "the member at " + applicant.peerAddress() + " is not the one that was named: " + found.self());
-        }
+        Description found = describe(applicant);
         if (found.isAdmitted() || !found.isWith(members)) {
             throw new ChangeRefusedException(
                     RefusalReason.MEMBER_NOT_READY,
@@ -115,6 +110,16 @@ final class LeaderChanges {
                 "ids and addresses must be unique, and member " + member.id() + " already has client address "
                         + member.clientAddress() + ", peer address " + member.peerAddress() + ", Raft address "
                         + member.raftAddress());
+    }
+
+    private Description describe(MemberChange.Applicant applicant) throws ChangeRefusedException {
+        Description found = describe(applicant.peerAddress());
+        if (!applicant.matches(found.self())) {
+            throw new ChangeRefusedException(
+                    RefusalReason.MEMBER_NOT_READY,
+                    "the member at " + applicant.peerAddress() + " is not the one that was named: " + found.self());
+        }
+        return found;
     }
 
     private Description describe(String peerAddress) throws ChangeRefusedException {
@@ -244,15 +249,15 @@ final class LeaderChanges {
     /** Whether a member is replaced at its own addresses, under its own ID or a new one. */
     private boolean isReturn(MemberChange.Replace replace, Membership before) {
         MemberChange.Applicant applicant = replace.applicant();
-        if (!applicant.id().isEmpty()) {
-            return applicant.id().equals(replace.id().value());
+        if (applicant.id().equals(replace.id().value())) {
+            return true;
         }
         if (before.contains(replace.id())) {
-            return before.find(replace.id()).filter(applicant::matches).isPresent();
+            return before.find(replace.id()).orElseThrow().peerAddress().equals(applicant.peerAddress());
         }
         // An interrupted return may have removed the member already. Then only the member itself knows its id.
         try {
-            return describe(applicant.peerAddress()).self().id().equals(replace.id());
+            return describe(applicant).self().id().equals(replace.id());
         } catch (ChangeRefusedException e) {
             return false;
         }
@@ -265,7 +270,7 @@ final class LeaderChanges {
     private Membership readmit(MemberChange.Replace replace, Membership before, ChangeOrder order)
             throws ChangeRefusedException {
         MemberId id = replace.id();
-        Description found = describe(replace.applicant().peerAddress());
+        Description found = describe(replace.applicant());
         boolean isEmpty = isEmpty(found, before);
         if (before.hasVoter(id) && !isEmpty) {
             throw new ChangeRefusedException(RefusalReason.MEMBER_EXISTS, "member " + id + " is a voter with data");

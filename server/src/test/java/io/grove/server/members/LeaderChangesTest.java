@@ -120,15 +120,31 @@ class LeaderChangesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ABX/, AB/ AB/N ABN/", "ABC/X, ABC/ ABC/N", "AB/X, AB/ AB/N"})
-    void aNewIdAtTheOldAddressesTakesOverTheRole(String list, String expected) throws Exception {
+    @CsvSource({"ABX/, '', AB/ AB/N ABN/", "ABX/, N, AB/ AB/N ABN/", "ABC/X, '', ABC/ ABC/N", "AB/X, '', AB/ AB/N"})
+    void aNewIdAtTheOldAddressesTakesOverTheRole(String list, String id, String expected) throws Exception {
         Played ensemble = new Played(list, "", "");
         ensemble.hasData = false;
         ensemble.atX = new Member(new MemberId("N"), "X:1", "X:2", "X:3");
+        MemberChange change =
+                new MemberChange.Replace(new MemberId("X"), new MemberChange.Applicant(id, "", "X:2", ""));
 
-        assertThat(changes(ensemble).make(new ChangeOrder(RETURN, false, 0))).contains(ensemble.membership());
+        assertThat(changes(ensemble).make(new ChangeOrder(change, false, 0))).contains(ensemble.membership());
 
         assertThat(String.join(" ", logged)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"X, N:2, ''", "X, X:2, wrong:1", "M, X:2, ''"})
+    void aMemberStaysIfAnotherThanTheNamedOneWaits(String id, String peerAddress, String raftAddress) {
+        Played ensemble = new Played("ABX/", "", "");
+        ensemble.hasData = false;
+        MemberChange change = new MemberChange.Replace(
+                new MemberId("X"), new MemberChange.Applicant(id, raftAddress, peerAddress, ""));
+
+        assertThatThrownBy(() -> changes(ensemble).make(new ChangeOrder(change, false, 0)))
+                .hasMessageContaining("is not the one that was named");
+
+        assertThat(logged).isEmpty();
     }
 
     @ParameterizedTest
