@@ -184,11 +184,6 @@ public final class LocalEnsemble implements AutoCloseable {
         return survey.isReady();
     }
 
-    /** Waits until all members run, answer, and know the same leader; some may still be applying their logs. */
-    public void awaitComplete(Deadline deadline) throws InterruptedException, TimeoutException, EnsembleException {
-        awaitAlive("all members together", deadline, () -> survey.isComplete() ? Optional.of(true) : Optional.empty());
-    }
-
     /** Waits until all members run, know the same leader, and are ready for clients. */
     public void awaitReady(Deadline deadline) throws InterruptedException, TimeoutException, EnsembleException {
         awaitAlive("all members ready", deadline, () -> survey.isReady() ? Optional.of(true) : Optional.empty());

@@ -126,10 +126,6 @@ final class MemberSurvey implements AutoCloseable {
     }
 
     /** Whether all members answer and know the same leader. */
-    boolean isComplete() {
-        return isComplete(statuses(layout.get().ids()).values());
-    }
-
     private boolean isComplete(Collection<MemberStatus> statuses) {
         List<String> leaders = leaders(statuses);
         return statuses.size() == layout.get().ids().size()

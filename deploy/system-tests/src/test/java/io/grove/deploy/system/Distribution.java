@@ -2,6 +2,7 @@ package io.grove.deploy.system;
 
 import io.grove.ensemble.Deadline;
 import io.grove.ensemble.Launcher;
+import io.grove.ensemble.LocalEnsemble;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** The distribution that the build has assembled, and its commands. */
@@ -87,6 +89,18 @@ public final class Distribution {
                 .redirectOutput(out.toFile())
                 .redirectError(err.toFile())
                 .start();
+    }
+
+    /** Waits until all members follow the same leader; some may still be applying their logs. */
+    static void awaitComplete(LocalEnsemble ensemble, Deadline deadline) throws Exception {
+        deadline.await("all members together", () -> {
+            List<String> leaders = ensemble.statuses().values().stream()
+                    .map(status -> status.raft().leader())
+                    .filter(leader -> !leader.isEmpty())
+                    .toList();
+            return leaders.size() == ensemble.layout().ids().size()
+                    && Set.copyOf(leaders).size() == 1;
+        });
     }
 
     /** Only for what never happens: three members beside thirty other runnable processes took 160 s to start. */

@@ -105,7 +105,7 @@ class LockFaultsIT {
         ensemble.kill(leader);
         ensemble.awaitLeader(Distribution.patience());
         ensemble.start(leader);
-        ensemble.awaitComplete(Distribution.patience());
+        Distribution.awaitComplete(ensemble, Distribution.patience());
     }
 
     private static int znodesOfTheLock(GroveClient observer, String path) {

@@ -79,7 +79,7 @@ class MoveFaultsIT {
                 String leader = old.grove().awaitLeader(Distribution.patience());
                 old.grove().kill(leader);
                 old.grove().start(leader);
-                old.grove().awaitComplete(Distribution.patience());
+                Distribution.awaitComplete(old.grove(), Distribution.patience());
             }
         }
     }

@@ -66,7 +66,7 @@ class SystemIT {
         Duration interrupted = deadline.elapsed();
         ensemble.start(victim);
         // The next one is killed while this one may still be catching up.
-        ensemble.awaitComplete(deadline);
+        Distribution.awaitComplete(ensemble, deadline);
 
         System.out.printf(
                 "round %d: killed %s%s; writing again %d ms after it began, together after %d ms; %d acknowledged%n",
