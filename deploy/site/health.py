@@ -12,7 +12,17 @@ _HEALTHY_SECONDS = 15
 _QUIET_LOGS = (*(f"host{host.number}" for host in HOSTS), "java", "python", "typescript", "go", "backup")
 _INFORMATION = re.compile(r"\S+ (INFO|wrote the full backup) .*")
 _EARLIER_EVENTS = re.compile(r"(Grove\w+: .* in the last \d+ min.*\n  next: .*\n)+")
-"""The doctor looks back 15 minutes, at earlier episodes. The alerts of the same names check those events."""
+"""The doctor looks back 15 minutes, at earlier episodes."""
+_EVENTS = ("grove_raft_term", "grove_overloaded_total", "grove_raft_snapshots_failed_total")
+
+
+def _count_events(site: Installation) -> dict[str, float]:
+    return {
+        f"{series} on {host.name}": value
+        for host in HOSTS
+        for series, value in site.ensemble.metrics(host).items()
+        if series.startswith(_EVENTS)
+    }
 
 
 def recover(site: Installation) -> None:
@@ -31,11 +41,14 @@ def observe(site: Installation) -> None:
     began, version = time.monotonic(), site.workload.version
     offsets = {name: run.log(name).stat().st_size for name in _QUIET_LOGS}
     reporters = ((applications.failures, len(applications.failures)), (site.owner.failures, len(site.owner.failures)))
-    site.owner.run_command()
+    counted = _count_events(site)
+    with applications.holding("go"):  # Otherwise, `grove locks` may have nothing to show.
+        site.owner.run_command()
     doctor = run.attempt([site.programs.grove, "doctor"], site.ensemble.environment())
     time.sleep(max(0, began + _HEALTHY_SECONDS - time.monotonic()))
 
     problems = [failure for failures, earlier in reporters for failure in failures[earlier:]]
+    problems += [f"{name} changes" for name, value in _count_events(site).items() if value != counted.get(name, 0)]
     if doctor.returncode != 0 and not _EARLIER_EVENTS.fullmatch(doctor.stdout):
         problems.append(f"grove doctor: {doctor.stdout}{doctor.stderr}")
     problems += [f"{name} does not work" for name in applications.idle_since(began)]

@@ -171,9 +171,15 @@ def delete_and_undo(site: Installation, random: Random) -> None:
 def rotate_secret(site: Installation, _: Random) -> None:
     """Give the Python application a new secret, and revoke the one that it uses."""
     site.run.say("  the secret of billing is rotated")
+    revoked = shutil.copy(site.run.folder / "secrets" / "billing.auth", site.run.folder / "revoked.auth")
     # The old client cannot close its session, so its place in the lock's queue has to expire.
     with site.applications.stalling("billing"):
         site.ensemble.issue_secret("billing")
+    read = ["get", "/billing/count", "--consistency=linearizable", f"--auth-file={revoked}"]
+    result = site.run.attempt([site.programs.grove, *read], site.ensemble.environment(None))
+    site.run.say(f"    with the old secret: {result.stderr.strip():.100}")
+    if result.returncode == 0:
+        site.run.violation("a revoked secret is accepted")
 
 
 def expire_tokens(site: Installation, _: Random) -> None:

@@ -11,7 +11,7 @@ from ensemble import CONSOLE_PORT, Ensemble
 from hosts import VOTER_HOSTS
 from run import Run
 
-_FOREIGN = re.compile(r"/billing|/kafka|/ballast|sasl:(?!billing.* /shipping/count +NO_AUTH)")
+_FOREIGN = re.compile(r"/billing|kafka|ballast|sasl:(?!billing.* /shipping/count +NO_AUTH)")
 """The audit log shows an owner who was denied in the subtree, and Curator keeps trying to read the counter."""
 _PAGES = ("members", "load", "audit", "sessions", "locks?path=/shipping", "history?path=/shipping/count")
 _COMMANDS = (
@@ -65,8 +65,7 @@ class Owner:
         arguments = next(self._commands)
         command = [str(self._ensemble.launcher), *arguments, f"--auth-file={self.auth_file}"]
         result = self._run.attempt(command, self._ensemble.environment(None))
-        may_be_empty = arguments[0] == "locks"
-        if result.returncode != 0 or not (may_be_empty or "shipping" in result.stdout):
+        if result.returncode != 0 or "shipping" not in result.stdout:
             self.failures.append(f"grove {arguments[0]} does not show the tenant: {result.stderr}")
         self._inspect(f"grove {arguments[0]}", result.stdout + result.stderr)
 
