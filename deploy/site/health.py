@@ -42,8 +42,9 @@ def observe(site: Installation) -> None:
     offsets = {name: run.log(name).stat().st_size for name in _QUIET_LOGS}
     reporters = ((applications.failures, len(applications.failures)), (site.owner.failures, len(site.owner.failures)))
     counted = _count_events(site)
-    with applications.holding("go"):  # Otherwise, `grove locks` may have nothing to show.
-        site.owner.run_command()
+    # Without a holder, `grove locks` may have nothing to show.
+    with applications.stalling("shipping"), applications.holding("go"):
+        site.owner.run_command(site.workload.client.get("/shipping/config/version").stat.mzxid)
     doctor = run.attempt([site.programs.grove, "doctor"], site.ensemble.environment())
     time.sleep(max(0, began + _HEALTHY_SECONDS - time.monotonic()))
 

@@ -17,7 +17,7 @@ _PAGES = ("members", "load", "audit", "sessions", "locks?path=/shipping", "histo
 _COMMANDS = (
     ("audit", "--since=1m"),
     ("sessions", "list"),
-    ("history", "list", "/shipping", "--since=1m"),
+    ("history", "list", "/shipping", "--since={zxid}"),
     ("top",),
     ("tenant", "list"),
     ("locks", "/shipping"),
@@ -60,9 +60,9 @@ class Owner:
         except (OSError, http.client.HTTPException) as problem:
             self.failures.append(f"the console's {page}: {problem}")
 
-    def run_command(self) -> None:
-        """Run the next of the commands that show an owner the tenant."""
-        arguments = next(self._commands)
+    def run_command(self, zxid: int) -> None:
+        """Run the next command that shows the tenant. After a clock jump, the history needs a recent zxid."""
+        arguments = [word.format(zxid=zxid) for word in next(self._commands)]
         command = [str(self._ensemble.launcher), *arguments, f"--auth-file={self.auth_file}"]
         result = self._run.attempt(command, self._ensemble.environment(None))
         if result.returncode != 0 or "shipping" not in result.stdout:

@@ -58,6 +58,12 @@ def test_a_leak_is_told_from_warming_up_and_from_a_spike() -> None:
     assert not growth("threads", [50] * 28 + [500, 50])
 
 
+def test_a_leak_is_told_from_a_cache_that_fills_and_empties() -> None:
+    cached = [45, 46, 49, 44, 40, 34, 46, 34, 45, 47]
+    assert not growth("heap, MiB", cached)
+    assert growth("heap, MiB", [heap + 2 * sample for sample, heap in enumerate(cached)])
+
+
 def test_no_time_in_the_shipped_alerts_keeps_its_length() -> None:
     rules = accelerate((REPOSITORY / "deploy/monitoring/alerts.yaml").read_text())
     assert not re.findall(r"\b\d+[mhd]\b", rules)
