@@ -55,7 +55,7 @@ class FollowerGaugesTest {
         MeterRegistry meters = new SimpleMeterRegistry();
         List<Progress> followers = new ArrayList<>();
         try (FollowerGauges gauges = new FollowerGauges(meters, () -> followers)) {
-            for (long lag : new long[] {7, 3}) {
+            for (int lag : new int[] {7, 3}) {
                 followers.add(new Progress(new MemberId("n2"), lag, 0));
                 gauges.update();
                 assertThat(meters.get(LAG).tag("peer", "n2").gauge().value()).isEqualTo(lag);
