@@ -17,12 +17,13 @@ _EVENTS = ("grove_raft_term", "grove_overloaded_total", "grove_raft_snapshots_fa
 
 
 def _count_events(site: Installation) -> dict[str, float]:
-    return {
-        f"{series} on {host.name}": value
-        for host in HOSTS
-        for series, value in site.ensemble.metrics(host).items()
-        if series.startswith(_EVENTS)
-    }
+    counted: dict[str, float] = {}
+    for host in HOSTS:
+        metrics = site.ensemble.metrics(host)
+        if not metrics:
+            site.run.violation(f"in a healthy period, {host.name} serves no metrics")
+        counted |= {f"{name} on {host.name}": value for name, value in metrics.items() if name.startswith(_EVENTS)}
+    return counted
 
 
 def recover(site: Installation) -> None:
@@ -44,7 +45,7 @@ def observe(site: Installation) -> None:
     counted = _count_events(site)
     # Without a holder, `grove locks` may have nothing to show.
     with applications.stalling("shipping"), applications.holding("go"):
-        site.owner.run_command(site.workload.client.get("/shipping/config/version").stat.mzxid)
+        site.owner.run_command(site.workload.zxid)
     doctor = run.attempt([site.programs.grove, "doctor"], site.ensemble.environment())
     time.sleep(max(0, began + _HEALTHY_SECONDS - time.monotonic()))
 

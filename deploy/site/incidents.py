@@ -176,10 +176,14 @@ def rotate_secret(site: Installation, _: Random) -> None:
     with site.applications.stalling("billing"):
         site.ensemble.issue_secret("billing")
     read = ["get", "/billing/count", "--consistency=linearizable", f"--auth-file={revoked}"]
-    result = site.run.attempt([site.programs.grove, *read], site.ensemble.environment(None))
-    site.run.say(f"    with the old secret: {result.stderr.strip():.100}")
-    if result.returncode == 0:
-        site.run.violation("a revoked secret is accepted")
+
+    def is_decided() -> bool:
+        result = site.run.attempt([site.programs.grove, *read], site.ensemble.environment(None))
+        if result.returncode == 0:
+            site.run.violation("a revoked secret is accepted")
+        return result.returncode == 0 or "AUTH_FAILED" in result.stderr
+
+    site.run.wait("the revoked secret is rejected", is_decided, 120)
 
 
 def expire_tokens(site: Installation, _: Random) -> None:

@@ -31,6 +31,8 @@ class Workload:
         """Create the znodes, and start writing."""
         self.version = 0
         """The configuration's last acknowledged version."""
+        self.zxid = 0
+        """The transaction that wrote this version."""
         self._run = run
         self._ca = certificates.ca
         self._next_version = 0
@@ -49,8 +51,8 @@ class Workload:
         self._next_version += 1
         paths = (f"/{tenant}/config/{name}" for tenant in CONFIGURED_TENANTS for name in ("version", "copy"))
         try:
-            self.client.commit(*(operations.set(path, b"%d" % self._next_version) for path in paths))
-            self.version = self._next_version
+            stats = self.client.commit(*(operations.set(path, b"%d" % self._next_version) for path in paths))
+            self.version, self.zxid = self._next_version, stats[0].mzxid
             self.client.commit(*(operations.set(path, os.urandom(_BALLAST_BYTES)) for path in _BALLAST))
         except grove.GroveError as problem:
             self._run.say(f"    the office reports {problem!r:.200}")
