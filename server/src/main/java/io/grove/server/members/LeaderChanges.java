@@ -65,7 +65,6 @@ final class LeaderChanges {
             return listener.get();
         }
         Member member = probed(applicant, now);
-        requireNew(member, now);
         Membership wanted = with(now, now.voters(), add(now.listeners(), member));
         steps.commit(now, wanted, order.timeoutMs());
         // A member that is removed before it has recorded its admission would wait forever to be added. It is part of
@@ -84,16 +83,18 @@ final class LeaderChanges {
             throw exists(taken.get());
         }
         Description found = describe(applicant);
-        if (found.isAdmitted() || !found.isWith(members)) {
-            throw new ChangeRefusedException(
-                    RefusalReason.MEMBER_NOT_READY,
-                    "member " + found.self().id() + " at " + applicant.peerAddress()
-                            + " is not waiting to be added: start it with join=true and an empty data directory");
-        }
+        requireNew(found, now);
         return found.self();
     }
 
-    private static void requireNew(Member member, Membership now) throws ChangeRefusedException {
+    private void requireNew(Description found, Membership now) throws ChangeRefusedException {
+        Member member = found.self();
+        if (found.isAdmitted() || !found.isWith(members)) {
+            throw new ChangeRefusedException(
+                    RefusalReason.MEMBER_NOT_READY,
+                    "member " + member.id() + " at " + member.peerAddress()
+                            + " is not waiting to be added: start it with join=true and an empty data directory");
+        }
         Optional<Member> taken = now.all()
                 .filter(other -> other.id().equals(member.id())
                         || other.raftAddress().equals(member.raftAddress())
@@ -176,7 +177,7 @@ final class LeaderChanges {
     private Optional<Membership> remove(MemberId id, ChangeOrder order) throws ChangeRefusedException {
         Membership now = steps.settled();
         find(now, id);
-        Membership wanted = with(now, without(now.voters(), id), without(now.listeners(), id));
+        Membership wanted = without(now, id);
         steps.requireQuorum(wanted, order.isForced());
         if (id.equals(self)) {
             lead(Optional.empty());
@@ -216,7 +217,7 @@ final class LeaderChanges {
         Member added = add(replace.applicant(), order);
         Membership now = steps.settled();
         if (!now.hasVoter(old.id())) {
-            return Optional.of(steps.commit(now, with(now, now.voters(), without(now.listeners(), old.id()))));
+            return Optional.of(steps.commit(now, without(now, old.id())));
         }
         // Ratis is safe only with one voter at a time. Beside a dead voter, the new one would raise the majority of an
         // odd number, and its own failure could stop the ensemble.
@@ -276,6 +277,7 @@ final class LeaderChanges {
             throw new ChangeRefusedException(RefusalReason.MEMBER_EXISTS, "member " + id + " is a voter with data");
         }
         if (before.contains(id) && isEmpty) {
+            requireNew(found, without(before, id));
             Optional<Membership> unused = remove(id, order);
             LOG.info("event=lost_member_returns member={} step=vote_taken", id);
         }
@@ -332,6 +334,10 @@ final class LeaderChanges {
 
     private static List<Member> add(List<Member> members, Member member) {
         return Stream.concat(members.stream(), Stream.of(member)).toList();
+    }
+
+    private static Membership without(Membership now, MemberId id) {
+        return with(now, without(now.voters(), id), without(now.listeners(), id));
     }
 
     private static List<Member> without(List<Member> members, MemberId id) {

@@ -147,6 +147,25 @@ class LeaderChangesTest {
         assertThat(logged).isEmpty();
     }
 
+    @ParameterizedTest(name = "{0} of ensemble {1} with Raft address {2}")
+    @CsvSource({
+        "X, other, X:1, is not waiting to be added",
+        "N, other, X:1, is not waiting to be added",
+        "X, test,  B:1, must be unique",
+        "C, test,  X:1, must be unique"
+    })
+    void aMemberStaysIfItsSuccessorCannotBeAdded(String id, String cluster, String raftAddress, String refusal) {
+        Played ensemble = new Played("ABX/C", "", "");
+        ensemble.hasData = false;
+        ensemble.atX = new Member(new MemberId(id), raftAddress, "X:2", "X:3");
+        ensemble.clusterOfX = cluster;
+
+        assertThatThrownBy(() -> changes(ensemble).make(new ChangeOrder(RETURN, false, 0)))
+                .hasMessageContaining(refusal);
+
+        assertThat(logged).isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource({"ABC/N, '', there is no member X", "AB/, '', there is no member X", "ABX/N, XN, has not caught up"})
     void nothingChangesWithoutAReason(String list, String dead, String refusal) {
@@ -242,6 +261,7 @@ class LeaderChangesTest {
         private Map<MemberId, Long> admissions = Map.of();
         private boolean isJoining;
         private Member atX = member("X");
+        private String clusterOfX = "test";
 
         Played(String first, String silent, String unreachable) {
             int slash = first.indexOf('/');
@@ -263,7 +283,8 @@ class LeaderChangesTest {
 
         private Identity identity(Member member) {
             long admission = member.equals(atX) && isJoining && !hasData ? Identity.JOINING : 0;
-            return new Identity("test", groupId(), Affiliation.NONE, member, admission);
+            return new Identity(
+                    member.equals(atX) ? clusterOfX : "test", groupId(), Affiliation.NONE, member, admission);
         }
 
         @Override
