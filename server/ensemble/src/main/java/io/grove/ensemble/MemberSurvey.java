@@ -96,9 +96,7 @@ final class MemberSurvey implements AutoCloseable {
 
     /** Whether all members answer, know the same leader, and are ready for clients. */
     boolean isReady() {
-        Collection<MemberStatus> statuses = statuses(layout.get().ids()).values();
-        return isComplete(statuses)
-                && statuses.stream().allMatch(status -> status.notReady().isEmpty());
+        return missing().isEmpty();
     }
 
     /** What is missing before each member is ready for clients; members that are ready are left out. */
@@ -123,14 +121,6 @@ final class MemberSurvey implements AutoCloseable {
             }
         }
         return missing;
-    }
-
-    /** Whether all members answer and know the same leader. */
-    private boolean isComplete(Collection<MemberStatus> statuses) {
-        List<String> leaders = leaders(statuses);
-        return statuses.size() == layout.get().ids().size()
-                && leaders.size() == 1
-                && !leaders.get(0).isEmpty();
     }
 
     private static List<String> leaders(Collection<MemberStatus> statuses) {
