@@ -8,9 +8,6 @@ import io.grove.ratis.transport.Majority;
 import io.grove.ratis.transport.SocketRpcType;
 import io.grove.replication.FixedSelf;
 import io.grove.replication.Member;
-import io.grove.replication.MemberId;
-import io.grove.replication.PeerRoute;
-import io.grove.replication.PeerTls;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -120,24 +117,7 @@ class FollowerAppendTest {
     }
 
     private RaftServer start(Path folder, Consumer<RaftProperties> change) throws Exception {
-        RatisSettings.Storage storage = new RatisSettings.Storage(
-                folder,
-                true,
-                RatisSettings.Disk.DEFAULT,
-                new RatisSettings.Log(1 << 20, 8 << 20, 64 << 10, 0, Long.MAX_VALUE),
-                TestGroup.ON_DEMAND,
-                null,
-                0,
-                RatisSettings.History.OFF);
-        RatisSettings settings = new RatisSettings(
-                "test",
-                new MemberId("n1"),
-                members,
-                "127.0.0.1",
-                storage,
-                RatisSettings.Timing.DEFAULT,
-                PeerTls.OFF,
-                PeerRoute.NONE);
+        RatisSettings settings = PlayedPeers.settings(folder, members, RatisSettings.Timing.DEFAULT);
         List<RaftPeer> peers = members.stream()
                 .map(member -> RaftPeer.newBuilder()
                         .setId(member.id().value())

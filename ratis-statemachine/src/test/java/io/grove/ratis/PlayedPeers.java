@@ -52,6 +52,7 @@ import org.apache.ratis.util.MD5FileUtil;
  * nothing, and what they ask is made here.
  */
 final class PlayedPeers implements AppliedListener, AutoCloseable {
+    static final RatisSettings.Timing TIMING = new RatisSettings.Timing(200, 1_000, 2_000, 10_000, 0);
     static final RaftPeerId N1 = RaftPeerId.valueOf("n1");
     static final RaftPeerId N2 = RaftPeerId.valueOf("n2");
     static final RaftPeerId N3 = RaftPeerId.valueOf("n3");
@@ -88,7 +89,7 @@ final class PlayedPeers implements AppliedListener, AutoCloseable {
         Member self = TestPeers.next("n1");
         port = Integer.parseInt(self.raftAddress().substring(self.raftAddress().indexOf(':') + 1));
         List<Member> members = List.of(self, at("n2", n2), at("n3", n3));
-        RatisSettings settings = settings(folder, members);
+        RatisSettings settings = settings(folder, members, TIMING);
         peers = members.stream()
                 .map(member -> {
                     RaftPeer.Builder peer = RaftPeer.newBuilder()
@@ -123,7 +124,7 @@ final class PlayedPeers implements AppliedListener, AutoCloseable {
         division = server.getDivision(groupId);
     }
 
-    static RatisSettings settings(Path folder, List<Member> members) {
+    static RatisSettings settings(Path folder, List<Member> members, RatisSettings.Timing timing) {
         RatisSettings.Storage storage = new RatisSettings.Storage(
                 folder,
                 true,
@@ -134,14 +135,7 @@ final class PlayedPeers implements AppliedListener, AutoCloseable {
                 0,
                 RatisSettings.History.OFF);
         return new RatisSettings(
-                "test",
-                new MemberId("n1"),
-                members,
-                "127.0.0.1",
-                storage,
-                new RatisSettings.Timing(200, 1_000, 2_000, 10_000, 0),
-                PeerTls.OFF,
-                PeerRoute.NONE);
+                "test", new MemberId("n1"), members, "127.0.0.1", storage, timing, PeerTls.OFF, PeerRoute.NONE);
     }
 
     @Override

@@ -35,7 +35,8 @@ class SnapshotTimeoutTest {
     }
 
     private RatisSnapshots timingOut(int times) {
-        RatisSettings settings = PlayedPeers.settings(folder, List.of(TestPeers.at("n1", "127.0.0.1:1")));
+        RatisSettings settings =
+                PlayedPeers.settings(folder, List.of(TestPeers.at("n1", "127.0.0.1:1")), PlayedPeers.TIMING);
         RatisSnapshots snapshots =
                 new RatisSnapshots(settings, new HistoryFiles(folder, folder, () -> ""), FeatureLevel.KNOWN, null);
         AtomicInteger requests = new AtomicInteger();
