@@ -250,11 +250,11 @@ final class LeaderChanges {
     /** Whether a member is replaced at its own addresses, under its own ID or a new one. */
     private boolean isReturn(MemberChange.Replace replace, Membership before) {
         MemberChange.Applicant applicant = replace.applicant();
-        if (applicant.id().equals(replace.id().value())) {
-            return true;
-        }
         if (before.contains(replace.id())) {
             return before.find(replace.id()).orElseThrow().peerAddress().equals(applicant.peerAddress());
+        }
+        if (applicant.id().equals(replace.id().value())) {
+            return true;
         }
         // An interrupted return may have removed the member already. Then only the member itself knows its id.
         try {

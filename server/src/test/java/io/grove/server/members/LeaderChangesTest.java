@@ -134,15 +134,30 @@ class LeaderChangesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"X, N:2, ''", "X, X:2, wrong:1", "M, X:2, ''"})
-    void aMemberStaysIfAnotherThanTheNamedOneWaits(String id, String peerAddress, String raftAddress) {
+    @CsvSource({"X, wrong:1", "M, ''"})
+    void aMemberStaysIfAnotherThanTheNamedOneWaits(String id, String raftAddress) {
         Played ensemble = new Played("ABX/", "", "");
         ensemble.hasData = false;
-        MemberChange change = new MemberChange.Replace(
-                new MemberId("X"), new MemberChange.Applicant(id, raftAddress, peerAddress, ""));
+        MemberChange change =
+                new MemberChange.Replace(new MemberId("X"), new MemberChange.Applicant(id, raftAddress, "X:2", ""));
 
         assertThatThrownBy(() -> changes(ensemble).make(new ChangeOrder(change, false, 0)))
                 .hasMessageContaining("is not the one that was named");
+
+        assertThat(logged).isEmpty();
+    }
+
+    /** Ensembles with the same name and member IDs cannot tell whose empty member this is. */
+    @Test
+    void aMemberStaysIfItsIdWaitsAtOtherAddresses() {
+        Played ensemble = new Played("ABX/", "", "");
+        ensemble.hasData = false;
+        ensemble.atX = new Member(new MemberId("X"), "X:11", "X:12", "X:13");
+        MemberChange change =
+                new MemberChange.Replace(new MemberId("X"), new MemberChange.Applicant("X", "", "X:12", ""));
+
+        assertThatThrownBy(() -> changes(ensemble).make(new ChangeOrder(change, false, 0)))
+                .hasMessageContaining("must be unique");
 
         assertThat(logged).isEmpty();
     }
