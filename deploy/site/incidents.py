@@ -83,9 +83,12 @@ def cut_zone(site: Installation, random: Random) -> None:
     with site.alerts.causing(*_MEMBER_LOST):
         with site.applications.holding(random.choice(_HOLDERS[zone])):
             site.machines.cut(zone)
+            began = time.monotonic()
             site.alerts.expect("GroveNoSpareMember")
             time.sleep(random.uniform(10, 20))
         site.machines.reconnect()
+        # TCP backs off for up to the length of the cut. Then a former leader's requests arrive, and members warn.
+        time.sleep(time.monotonic() - began)
         site.ensemble.await_ready(*HOSTS)
 
 
