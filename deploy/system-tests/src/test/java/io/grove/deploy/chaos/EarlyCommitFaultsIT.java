@@ -102,8 +102,11 @@ class EarlyCommitFaultsIT {
         ProcessHandle.of(ensemble.process(leader).pid()).orElseThrow().destroyForcibly();
         equipment.disks().thaw(leader);
         ensemble.kill(leader);
+        // The leader's kernel still retransmits its appends, and would deliver them on the far member's old sockets.
+        ensemble.kill(ids.get(2));
         equipment.network().remove(toFar);
         ensemble.start(leader);
+        ensemble.start(ids.get(2));
         assertThat(create(far, "/last")).succeedsWithin(PATIENCE);
 
         assertViolation(isSabotaged, Invariant.LINEARIZABLE_WRITES, toNear);
