@@ -812,6 +812,25 @@
 
   <profiles>
     <profile>
+      <!-- For concurrent test runs in a checkout that is already built. Even if no source has changed, these plugins
+           rewrite files that the other runs read: protoc, and the lists that decide whether to compile again. -->
+      <id>prebuilt</id>
+      <properties>
+        <protobuf.skip>true</protobuf.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <skipMain>true</skipMain>
+              <skip>true</skip>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- For deploy/grove: the distribution as soon as possible. Error Prone would take three times as long as all the
            rest. `mvn verify` has it, the tests and the other gates. -->
       <id>launcher</id>
