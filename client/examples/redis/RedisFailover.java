@@ -41,11 +41,17 @@ public final class RedisFailover {
     private static final String SERVERS = "/redis/servers";
     private static final String ANNOUNCED = "/redis/announced";
     private static final int WRITES = 200;
+    private static final int UNCONFIRMED_WRITES_MAX = 120;
+    private static final int POLL_MILLIS = 20;
+    private static final int POLLS_MAX = 30_000 / POLL_MILLIS;
     private static final TimeUnit MILLIS = TimeUnit.MILLISECONDS;
+
+    /** An agent stops its server when its lease runs low, so the lease must outlast an election in Grove. */
+    private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(20);
 
     /** Connects to these members of Grove. */
     public static void main(String[] args) throws Exception {
-        ClientConfig config = ClientConfig.of(args[0]).withSessionTimeout(Duration.ofSeconds(6));
+        ClientConfig config = ClientConfig.of(args[0]).withSessionTimeout(SESSION_TIMEOUT);
         List<Agent> agents = new ArrayList<>();
         BlockingQueue<Integer> primaries = new LinkedBlockingQueue<>();
         ScheduledExecutorService observer = Executors.newSingleThreadScheduledExecutor();
@@ -59,12 +65,12 @@ public final class RedisFailover {
             var unused = observer.scheduleWithFixedDelay(
                     () -> most.accumulateAndGet(primaries(agents), Math::max), 0, 20, MILLIS);
 
-            int first = next(primaries);
-            System.out.println("the primary is " + first);
-            List<String> confirmed = write(first, "before-");
-            agents.stream().filter(agent -> agent.server.port == first).forEach(agent -> agent.server.kill());
+            Server first = next(primaries, agents);
+            System.out.println("the primary is " + first.port);
+            List<String> confirmed = write(first.port, "before-");
+            first.kill();
             System.out.println("killed it after " + confirmed.size() + " confirmed writes");
-            int second = next(primaries);
+            int second = next(primaries, agents).port;
             System.out.println("the new primary is " + second);
             confirmed.addAll(write(second, "after-"));
 
@@ -79,6 +85,8 @@ public final class RedisFailover {
         } finally {
             observer.shutdownNow();
             agents.forEach(Agent::close);
+            // An agent that failed to start has left its server running.
+            ProcessHandle.current().children().forEach(ProcessHandle::destroyForcibly);
         }
     }
 
@@ -86,15 +94,19 @@ public final class RedisFailover {
         return Integer.parseInt(settings.getOrDefault("primary", "0"));
     }
 
-    /** The next primary that was announced. */
-    private static int next(BlockingQueue<Integer> primaries) throws InterruptedException {
+    /** The next primary that was announced, once it has been promoted. */
+    private static Server next(BlockingQueue<Integer> primaries, List<Agent> agents)
+            throws IOException, InterruptedException {
         while (true) {
             Integer port = primaries.poll(60, TimeUnit.SECONDS);
             if (port == null) {
-                throw new IllegalStateException("no primary was announced");
+                throw new IllegalStateException("no primary was announced by " + agents);
             }
-            if (port > 0) {
-                return port;
+            for (Agent agent : agents) {
+                if (agent.server.port == port) {
+                    agent.server.awaitReply("ROLE", "master");
+                    return agent.server;
+                }
             }
         }
     }
@@ -109,6 +121,9 @@ public final class RedisFailover {
     private static List<String> write(int port, String prefix) throws InterruptedException {
         List<String> confirmed = new ArrayList<>();
         for (int i = 0; confirmed.size() < WRITES; i++) {
+            if (i - confirmed.size() > UNCONFIRMED_WRITES_MAX) {
+                throw new IllegalStateException("no replica confirms the writes to " + port);
+            }
             String key = prefix + i;
             try (Connection redis = new Connection(port)) {
                 if (redis.call("SET", key, "x").equals("OK")
@@ -138,18 +153,26 @@ public final class RedisFailover {
             var unused = new LeaderElection(
                             client, "/redis/leader", String.valueOf(server.port).getBytes(UTF_8))
                     .campaign()
-                    .thenAccept(won -> leadership = won);
+                    .whenComplete(this::campaignEnded);
             var unusedTimer = clock.scheduleWithFixedDelay(this::watch, 0, 100, MILLIS);
+        }
+
+        private void campaignEnded(Leadership won, Throwable failure) {
+            leadership = won;
+            if (failure != null && !clock.isShutdown()) {
+                System.out.println("agent " + server.port + ": " + failure);
+            }
         }
 
         private void watch() {
             try {
                 if (client.leaseRemaining().compareTo(Duration.ofSeconds(2)) < 0) {
                     server.kill(); // Before the others can take it for dead and promote another one.
+                    System.out.println("agent " + server.port + ": stopped its server; the lease is about to expire");
                 }
                 if (!server.process.isAlive()) {
-                    client.close(); // Ends its membership, and its leadership.
                     clock.shutdown();
+                    client.close(); // Ends its membership, and its leadership.
                 } else if (leadership != null && leadership.isCertain()) {
                     lead();
                 }
@@ -194,6 +217,12 @@ public final class RedisFailover {
         }
 
         @Override
+        public String toString() {
+            return "agent %d (server: %s, elected: %b, session: %s)"
+                    .formatted(server.port, server.process, leadership != null, client.state());
+        }
+
+        @Override
         public void close() {
             clock.shutdownNow();
             server.kill();
@@ -233,7 +262,7 @@ public final class RedisFailover {
         private final int port;
         private final Process process;
 
-        Server(int primary) throws IOException {
+        Server(int primary) throws IOException, InterruptedException {
             try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
                 port = free.getLocalPort();
             }
@@ -256,6 +285,17 @@ public final class RedisFailover {
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .redirectErrorStream(true)
                     .start();
+            // Until the server listens, it must not be announced, and the next server could choose the same port.
+            awaitReply("PING", "PONG");
+        }
+
+        void awaitReply(String command, String expected) throws IOException, InterruptedException {
+            for (int polls = 0; !call(port, command).startsWith(expected); polls++) {
+                if (process.waitFor(POLL_MILLIS, MILLIS) || polls == POLLS_MAX) {
+                    throw new IOException("redis-server on port %d did not reply %s to %s: %s"
+                            .formatted(port, expected, command, process));
+                }
+            }
         }
 
         void kill() {
