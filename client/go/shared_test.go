@@ -21,10 +21,11 @@ func inBackground[T any](call func() (T, error)) func() (T, error) {
 	}
 }
 
+// awaitQueue reads linearizably, because another client may just have created the queue through another member.
 func awaitQueue(ctx context.Context, t *testing.T, client *grove.Client, path string, length int) {
 	t.Helper()
 	until(t, fmt.Sprint("the queue has ", length), func() bool {
-		return len(must(client.Children(ctx, path))(t)) == length
+		return len(must(client.Children(ctx, path, grove.Linearizable))(t)) == length
 	})
 }
 
