@@ -17,6 +17,8 @@ final class ServiceResolver extends NameResolver {
     private final String service;
     private final Executor lookups;
     private Runnable end = () -> {};
+    private volatile boolean isKnown;
+    private volatile boolean isShutdown;
 
     /** @param blocking runs what may wait for a name server */
     ServiceResolver(ServiceDirectory directory, String service, @Nullable Executor blocking) {
@@ -32,12 +34,24 @@ final class ServiceResolver extends NameResolver {
 
     @Override
     public void start(Listener2 listener) {
+        end = directory.watch(service, found -> {
+            isKnown = true;
+            lookups.execute(() -> listener.onResult(result(found)));
+        });
         var unused = directory.loaded().exceptionally(failure -> {
-            listener.onError(
-                    Status.UNAVAILABLE.withDescription("services are not known").withCause(failure));
+            if (!isShutdown) {
+                lookups.execute(() -> report(listener, failure));
+            }
             return null;
         });
-        end = directory.watch(service, found -> lookups.execute(() -> listener.onResult(result(found))));
+    }
+
+    /** Reports a failed first read, unless the directory has recovered since. */
+    private void report(Listener2 listener, Throwable failure) {
+        if (!isKnown) {
+            listener.onError(
+                    Status.UNAVAILABLE.withDescription("services are not known").withCause(failure));
+        }
     }
 
     private ResolutionResult result(List<InetSocketAddress> found) {
@@ -57,6 +71,7 @@ final class ServiceResolver extends NameResolver {
 
     @Override
     public void shutdown() {
+        isShutdown = true;
         end.run();
     }
 }

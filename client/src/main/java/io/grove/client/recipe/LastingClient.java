@@ -59,7 +59,8 @@ public final class LastingClient implements AutoCloseable {
 
     /**
      * Sets up what belongs to a session: runs now with the present client, and with the next one whenever a session has
-     * expired. Runs on the callback thread and must not block. Exceptions are logged.
+     * expired. The first call is on the caller's thread, so a later one can overtake it. Must not block. Exceptions are
+     * logged.
      */
     public void onSession(Consumer<GroveClient> setUp) {
         GroveClient client;

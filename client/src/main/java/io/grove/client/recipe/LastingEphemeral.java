@@ -93,7 +93,7 @@ public final class LastingEphemeral implements AutoCloseable {
             this.client = client;
             this.session = client.patient();
             synchronized (LastingEphemeral.this) {
-                if (!isClosed) {
+                if (!isClosed && LastingEphemeral.this.client.isLast(client)) {
                     present = this;
                 }
             }

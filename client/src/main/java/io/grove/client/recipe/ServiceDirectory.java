@@ -24,6 +24,9 @@ public final class ServiceDirectory implements AutoCloseable {
     private final TreeCache<Boolean> addresses;
     private final Map<String, List<Consumer<List<InetSocketAddress>>>> listeners = new ConcurrentHashMap<>();
 
+    /** Unlike {@link #loaded()}, completes also if access is granted after the first read was denied. */
+    private final CompletableFuture<Void> known = new CompletableFuture<>();
+
     /**
      * Begins to read.
      *
@@ -32,7 +35,7 @@ public final class ServiceDirectory implements AutoCloseable {
     public ServiceDirectory(LastingClient client, String path) {
         this.client = client;
         this.path = path;
-        this.addresses = new TreeCache<>(client, path, data -> true, this::changed);
+        this.addresses = new TreeCache<>(client, path, data -> true, this::changed, () -> known.complete(null));
     }
 
     /** Completes when the directory is read for the first time; fails like {@link TreeCache#loaded()}. */
@@ -79,7 +82,7 @@ public final class ServiceDirectory implements AutoCloseable {
 
     /**
      * Passes the addresses to the listener as soon as they are known, and again after every change, on the callback
-     * thread; the listener must not block.
+     * thread; if they are already known, the first call is on the caller's thread. The listener must not block.
      *
      * @return ends the calls
      */
@@ -88,7 +91,7 @@ public final class ServiceDirectory implements AutoCloseable {
         List<Consumer<List<InetSocketAddress>>> all =
                 listeners.computeIfAbsent(service, name -> new CopyOnWriteArrayList<>());
         all.add(listener);
-        var unused = loaded().thenRun(() -> pass(service, all.contains(listener) ? List.of(listener) : List.of()));
+        var unused = known.thenRun(() -> pass(service, all.contains(listener) ? List.of(listener) : List.of()));
         return () -> all.remove(listener);
     }
 
@@ -97,6 +100,7 @@ public final class ServiceDirectory implements AutoCloseable {
                 .filter(change -> change.path().length() > path.length())
                 .map(change -> change.path().substring(path.length() + 1).split("/", 2)[0])
                 .distinct()
+                .filter(listeners::containsKey)
                 .forEach(service -> pass(service, listeners.getOrDefault(service, List.of())));
     }
 

@@ -47,19 +47,24 @@ public final class SharedConfiguration<T> implements AutoCloseable {
      * @param path the znode above the settings, which need not exist
      * @param parser makes the program's value from the settings by key, none at first; throws an exception for those
      *     that it refuses
-     * @param listener receives the first value and each different one, in order, on the callback thread; must not block
+     * @param listener receives the first value and each different one, in order; must not block
      */
     public SharedConfiguration(
             LastingClient client, String path, Function<Map<String, String>, T> parser, Consumer<T> listener) {
         this.path = path;
         this.parser = parser;
         this.listener = listener;
-        this.settings = new TreeCache<>(client, path, data -> new String(data, UTF_8), new Changes());
-        var unused = settings.loaded().whenComplete((done, failure) -> begun(failure));
+        Changes changes = new Changes();
+        this.settings = new TreeCache<>(client, path, data -> new String(data, UTF_8), changes, changes::publish);
+        var unused = settings.loaded().exceptionally(failure -> {
+            first.completeExceptionally(Failures.cause(failure));
+            return null;
+        });
     }
 
     private final class Changes implements TreeCache.Listener<String> {
         private final SortedMap<String, String> present = new TreeMap<>();
+        private boolean isPublished;
 
         @Override
         public void changed(List<Change<String>> changes) {
@@ -69,16 +74,15 @@ public final class SharedConfiguration<T> implements AutoCloseable {
                     change.after().ifPresentOrElse(text -> present.put(key, text), () -> present.remove(key));
                 }
             }
-            accept(Map.copyOf(present));
+            isPublished = false;
         }
-    }
 
-    /** Without settings there was no change, but there is a value, too. */
-    private void begun(@Nullable Throwable failure) {
-        if (failure != null) {
-            first.completeExceptionally(Failures.cause(failure));
-        } else if (!first.isDone()) {
-            accept(Map.of());
+        /** An empty subtree causes no change, but it has a value, too. */
+        void publish() {
+            if (!isPublished) {
+                isPublished = true;
+                accept(Map.copyOf(present));
+            }
         }
     }
 

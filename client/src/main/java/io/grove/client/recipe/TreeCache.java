@@ -31,6 +31,7 @@ public final class TreeCache<T> implements AutoCloseable {
     private final Listener<T> listener;
     private final SessionUser sessions = new Sessions();
     private final CompletableFuture<Void> loaded = new CompletableFuture<>();
+    private final Runnable updated;
     private @Nullable TreeCacheUpdater<T> updater;
     private boolean isClosed;
 
@@ -45,7 +46,7 @@ public final class TreeCache<T> implements AutoCloseable {
     public record Change<T>(String path, Optional<T> before, Optional<T> after) {}
 
     /**
-     * Receives changes. The calls come one at a time and in order, on the callback thread, and must not block.
+     * Receives changes. The calls come one at a time and in order, and must not block.
      *
      * @param <T> the values
      */
@@ -79,9 +80,15 @@ public final class TreeCache<T> implements AutoCloseable {
      * @param listener receives the first values and all changes
      */
     public TreeCache(LastingClient client, String path, Function<byte[], T> value, Listener<T> listener) {
+        this(client, path, value, listener, () -> {});
+    }
+
+    /** Runs {@code updated} after each successful read, in order with the listener, even if nothing has changed. */
+    TreeCache(LastingClient client, String path, Function<byte[], T> value, Listener<T> listener, Runnable updated) {
         this.client = client;
         this.path = path;
         this.listener = listener;
+        this.updated = updated;
         this.tree = new CachedTree<>(value, listener::refused);
         client.onSession(sessions);
     }
@@ -120,7 +127,7 @@ public final class TreeCache<T> implements AutoCloseable {
     private void follow(GroveClient session) {
         TreeCacheUpdater<T> next = new TreeCacheUpdater<>(session.patient(), path, tree, new Progress(session));
         synchronized (this) {
-            if (isClosed) {
+            if (isClosed || !client.isLast(session)) {
                 return;
             }
             if (updater != null) {
@@ -148,6 +155,7 @@ public final class TreeCache<T> implements AutoCloseable {
             if (!changes.isEmpty()) {
                 ProgramCode.run(() -> listener.changed(changes));
             }
+            ProgramCode.run(updated);
             loaded.complete(null);
         }
 

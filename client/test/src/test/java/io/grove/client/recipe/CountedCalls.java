@@ -1,8 +1,6 @@
 package io.grove.client.recipe;
 
 import io.grove.client.GroveClient;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Counts the calls of one method of clients. */
@@ -20,17 +18,9 @@ final class CountedCalls {
 
     /** The same client, whose calls of this name are counted. */
     GroveClient of(GroveClient client) {
-        return (GroveClient) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {GroveClient.class}, (proxy, method, arguments) -> {
-                    if (method.getName().equals(name)) {
-                        count.incrementAndGet();
-                    }
-                    try {
-                        Object result = method.invoke(client, arguments);
-                        return method.getName().equals("patient") ? of((GroveClient) result) : result;
-                    } catch (InvocationTargetException e) {
-                        throw e.getCause();
-                    }
-                });
+        return InterceptedClient.of(client, name, result -> {
+            count.incrementAndGet();
+            return result;
+        });
     }
 }
