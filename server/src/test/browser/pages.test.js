@@ -39,6 +39,17 @@ visit("data has four forms, and long numbers keep their digits", async (tab) => 
   }
 });
 
+visit("valid YAML beyond the parser's limits is not called invalid", async (tab) => {
+  const merges = Array.from({ length: 200 }, (_, at) => `m${at + 1}: &m${at + 1} { <<: *m${at}, k${at}: 1 }`);
+  const values = { nested: "[".repeat(200) + "]".repeat(200), merged: ["m0: &m0 {}", ...merges].join("\n") };
+  for (const [name, value] of Object.entries(values)) {
+    await grove.create(`/forms/${name}`, value);
+    await tab.go(`tree/forms/${name}`, `grove get /forms/${name}`);
+    await tab.press("YAML");
+    await tab.see("too complex to be shown as YAML");
+  }
+});
+
 visit("the keyboard is enough", async (tab) => {
   const { keyboard } = tab.page;
   await grove.create("/keys/inner", "reached by keys");

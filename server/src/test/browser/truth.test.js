@@ -35,7 +35,7 @@ visit("deep JSON stays about as long as it is", async (tab) => {
   const shown = await tab.role("region", "Data").textContent();
   assert.ok(shown.length < deep.length + 1000 && shown.replace(/\s/g, "") === deep);
   await tab.press("YAML");
-  await tab.see("nested too deeply");
+  await tab.see("too complex to be shown as YAML");
 });
 
 visit("numbers are in their order, and a count has its noun", async (tab) => {

@@ -80,7 +80,7 @@ export function show(data, form) {
   try {
     return { text: form === "json" ? indented(text) : yaml(text) };
   } catch (error) {
-    if (isTooDeep(error)) return { text, problem: `The data is nested too deeply to be shown as ${forms[form]}.` };
+    if (isTooComplex(error)) return { text, problem: `The data is too complex to be shown as ${forms[form]}.` };
     return { text, problem: `The data is not valid ${forms[form]}: ${messageOf(error)}` };
   }
 }
@@ -147,7 +147,7 @@ export function parse(text, form) {
     if (form === "yaml") load(text);
     return { data };
   } catch (error) {
-    if (isTooDeep(error)) return { data, warning: `The data is nested too deeply to be checked as ${forms[form]}.` };
+    if (isTooComplex(error)) return { data, warning: `The data is too complex to be checked as ${forms[form]}.` };
     return { data, warning: `The data is not valid ${forms[form]}: ${messageOf(error)}` };
   }
 }
@@ -182,12 +182,16 @@ function pairOf(byte) {
 }
 
 /**
- * Whether a parser has run out of stack, which Firefox calls an InternalError.
+ * Whether a parser has run out of stack, which Firefox calls an InternalError, or has reached js-yaml's limit for
+ * nesting or for the number of merged keys.
  *
  * @param {unknown} error
  */
-function isTooDeep(error) {
-  return error instanceof Error && ["RangeError", "InternalError"].includes(error.name);
+function isTooComplex(error) {
+  if (!(error instanceof Error)) return false;
+  return (
+    ["RangeError", "InternalError"].includes(error.name) || /^(nesting|merge keys) exceeded max/.test(error.message)
+  );
 }
 
 /** @param {unknown} error */
