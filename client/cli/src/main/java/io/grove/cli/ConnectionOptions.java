@@ -5,6 +5,7 @@ import io.grove.cli.context.Connection;
 import io.grove.cli.context.ContextException;
 import io.grove.cli.context.Contexts;
 import io.grove.cli.context.Contexts.Chosen;
+import io.grove.cli.context.Reachability;
 import io.grove.cli.file.UserPath;
 import io.grove.cli.policy.Texts;
 import io.grove.cli.time.DurationOption;
@@ -71,7 +72,8 @@ public final class ConnectionOptions {
     @Option(
             names = "--wait",
             paramLabel = "TIME",
-            description = "How long to wait for a member to accept connections. Default: fail immediately",
+            description = "How long to wait for a member to accept connections; --timeout then limits the wait for a"
+                    + " leader. Default: fail immediately",
             converter = Time.class)
     private @Nullable Duration waiting;
 
@@ -239,6 +241,11 @@ public final class ConnectionOptions {
     /** How long to wait for a member to listen. */
     public Duration waiting() {
         return waiting == null ? Duration.ZERO : waiting;
+    }
+
+    /** Fails unless a member accepts connections within {@code --wait}. The ensemble may still lack a leader. */
+    public void requireReachable() {
+        Reachability.require(servers(), waiting());
     }
 
     /** The given limit of waiting, null without one. */

@@ -1,7 +1,6 @@
 package io.grove.cli;
 
 import io.grove.Grove;
-import io.grove.cli.context.Reachability;
 import io.grove.cli.context.Reachability.ConnectionRefused;
 import io.grove.cli.file.UserPath;
 import io.grove.cli.http.QuickReader;
@@ -271,7 +270,7 @@ public final class GroveCli implements ClientSource {
     @Override
     public GroveClient take(ConnectionOptions own) {
         ClientConfig config = own.clientConfig();
-        Reachability.require(own.servers(), own.waiting());
+        own.requireReachable();
         return own.isForOneWrite() ? Connections.clientForOneWrite(config) : Grove.connect(config);
     }
 
@@ -279,11 +278,11 @@ public final class GroveCli implements ClientSource {
     public GroveReader takeReader(ConnectionOptions own) {
         ClientConfig config = own.clientConfig();
         if (ConnectionOptions.needsSession(config)) {
-            Reachability.require(own.servers(), own.waiting());
+            own.requireReachable();
             return Grove.connect(config);
         }
         return QuickReader.of(config, left -> {
-            Reachability.require(own.servers(), own.waiting());
+            own.requireReachable();
             return Grove.reader(left);
         });
     }

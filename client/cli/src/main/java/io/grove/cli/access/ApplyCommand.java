@@ -3,7 +3,6 @@ package io.grove.cli.access;
 import io.grove.Grove;
 import io.grove.api.internal.text.SavedText;
 import io.grove.cli.ConnectedCommand;
-import io.grove.cli.context.Reachability;
 import io.grove.cli.document.Documents;
 import io.grove.cli.document.Node;
 import io.grove.cli.policy.PolicyFile;
@@ -98,7 +97,7 @@ public final class ApplyCommand extends ConnectedCommand {
             throw wrongUsage("--acl and --in-parts are for znodes, and " + file + " describes a policy");
         }
         ClientConfig config = connection().configWithoutSession();
-        Reachability.require(connection().servers(), connection().waiting());
+        connection().requireReachable();
         try (GroveAdmin admin = Grove.admin(config)) {
             PolicyChanges.apply(admin, wanted, isPruning, isDryRun, output());
         }

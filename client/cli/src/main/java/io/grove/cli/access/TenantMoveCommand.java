@@ -7,7 +7,6 @@ import io.grove.cli.JsonLine;
 import io.grove.cli.Output;
 import io.grove.cli.TenantMoves;
 import io.grove.cli.TextTable;
-import io.grove.cli.context.Reachability;
 import io.grove.cli.file.UserPath;
 import io.grove.cli.history.BackupDestination;
 import io.grove.cli.history.FolderBackup;
@@ -40,7 +39,7 @@ abstract class TenantMoveCommand extends ConnectedCommand {
     }
 
     static ClientConfig reached(ConnectionOptions options) {
-        Reachability.require(options.servers(), options.waiting());
+        options.requireReachable();
         return options.configWithoutSession();
     }
 

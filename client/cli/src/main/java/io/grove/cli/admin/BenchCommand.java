@@ -8,7 +8,6 @@ import io.grove.cli.bench.BenchPlan;
 import io.grove.cli.bench.BenchResult;
 import io.grove.cli.bench.BenchRun;
 import io.grove.cli.bench.Workload;
-import io.grove.cli.context.Reachability;
 import io.grove.cli.policy.Texts;
 import io.grove.cli.time.DurationOption;
 import io.grove.client.GroveException;
@@ -79,7 +78,7 @@ public final class BenchCommand extends ConnectedCommand {
     public Integer call() throws InterruptedException {
         BenchPlan plan =
                 fromArguments(() -> new BenchPlan(workload, clients, outstanding, valueBytes, warmup, duration));
-        Reachability.require(connection().servers(), connection().waiting());
+        connection().requireReachable();
         try {
             BenchResult result = new BenchRun(connection().clientConfig(), plan).run(output()::remark);
             print(plan, result);

@@ -6,7 +6,6 @@ import io.grove.cli.ConnectedCommand;
 import io.grove.cli.JsonLine;
 import io.grove.cli.Listing;
 import io.grove.cli.admin.SessionsCommand.AdminCommand;
-import io.grove.cli.context.Reachability;
 import io.grove.cli.time.DurationOption;
 import io.grove.client.ChangeOptions;
 import io.grove.client.ClientConfig;
@@ -89,7 +88,7 @@ public final class MembersCommand {
 
         @Override
         public Integer call() {
-            Reachability.require(connection().servers(), connection().waiting());
+            connection().requireReachable();
             Duration catchUp = givenCatchUp != null ? givenCatchUp : SizedLimits.catchUp(stateBytes());
             try (GroveAdmin admin =
                     Grove.admin(connection().clientConfig().withRequestTimeout(catchUp.plus(BEYOND_CATCH_UP)))) {

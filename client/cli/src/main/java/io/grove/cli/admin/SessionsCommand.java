@@ -6,7 +6,6 @@ import io.grove.cli.GroveCli;
 import io.grove.cli.JsonLine;
 import io.grove.cli.Listing;
 import io.grove.cli.OutputFormat;
-import io.grove.cli.context.Reachability;
 import io.grove.cli.policy.Texts;
 import io.grove.cli.znode.ReaderCommand;
 import io.grove.client.EphemeralsOptions;
@@ -41,7 +40,7 @@ public final class SessionsCommand {
 
         @Override
         public Integer call() {
-            Reachability.require(connection().servers(), connection().waiting());
+            connection().requireReachable();
             try (GroveAdmin admin = Grove.admin(connection().clientConfig())) {
                 return run(admin);
             } catch (IllegalArgumentException e) {

@@ -13,7 +13,7 @@ abstract class SurveyCommand extends ConnectedCommand {
     public final Integer call() {
         if (connection().waitingLimit() != null) {
             try {
-                Reachability.require(connection().servers(), connection().waiting());
+                connection().requireReachable();
             } catch (Reachability.ConnectionRefused e) {
                 // The judgement says that no member answers.
             }

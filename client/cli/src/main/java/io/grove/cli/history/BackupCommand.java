@@ -7,7 +7,6 @@ import io.grove.cli.Output;
 import io.grove.cli.StopSignal;
 import io.grove.cli.TextTable;
 import io.grove.cli.admin.SessionsCommand;
-import io.grove.cli.context.Reachability;
 import io.grove.cli.past.PastBackups;
 import io.grove.client.BackupSummary;
 import io.grove.client.ClientConfig;
@@ -209,7 +208,7 @@ public final class BackupCommand extends SessionsCommand.AdminCommand {
         if (data != null) {
             return backups.ofDataFolder(data, wanted);
         }
-        Reachability.require(connection().servers(), connection().waiting());
+        connection().requireReachable();
         return backups.ofEnsemble(connection().configWithoutSession(), isStale, wanted);
     }
 

@@ -5,7 +5,6 @@ import io.grove.cli.GroveCli;
 import io.grove.cli.JsonLine;
 import io.grove.cli.OutputFormat;
 import io.grove.cli.admin.AuditText;
-import io.grove.cli.context.Reachability;
 import io.grove.cli.past.Past;
 import io.grove.cli.past.PastPoint;
 import io.grove.cli.subtree.Change;
@@ -221,7 +220,7 @@ public final class HistoryCommand {
             if (!isConfirmed) {
                 throw wrongUsage("this deletes the history of all znodes on all members: confirm it with --yes");
             }
-            Reachability.require(connection().servers(), connection().waiting());
+            connection().requireReachable();
             List<String> left = histories().purge(connection().configWithoutSession(), output()::remark);
             left.forEach(output()::incomplete);
             if (!left.isEmpty()) {

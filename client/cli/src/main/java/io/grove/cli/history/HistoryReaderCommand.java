@@ -1,7 +1,6 @@
 package io.grove.cli.history;
 
 import io.grove.cli.ConnectedCommand;
-import io.grove.cli.context.Reachability;
 import io.grove.cli.past.Past;
 import io.grove.cli.past.PastPoint;
 import io.grove.client.internal.request.PathRules;
@@ -98,7 +97,7 @@ abstract class HistoryReaderCommand extends ConnectedCommand {
 
     /** The past that the members keep. */
     final Past ofEnsemble() {
-        Reachability.require(connection().servers(), connection().waiting());
+        connection().requireReachable();
         return RootedPast.of(
                 connection().root(),
                 histories().ofEnsemble(connection().configWithoutSession(), isStale, output()::remark));

@@ -2,7 +2,6 @@ package io.grove.cli.lock;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.grove.cli.context.Reachability;
 import io.grove.cli.program.SignalRelay;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
@@ -34,7 +33,7 @@ public final class ElectCommand extends HoldingCommand {
 
     @Override
     public Integer call() throws Exception {
-        Reachability.require(connection().servers(), connection().waiting());
+        connection().requireReachable();
         try (SignalRelay signals = new SignalRelay()) {
             OptionalInt code;
             do {

@@ -1,7 +1,6 @@
 package io.grove.cli.lock;
 
 import io.grove.cli.ConnectionOptions;
-import io.grove.cli.context.Reachability;
 import io.grove.cli.program.SignalRelay;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
@@ -62,7 +61,7 @@ public final class LockCommand extends HoldingCommand {
             throw wrongUsage("--once-within cannot be combined with --shared or --slots");
         }
         isTry |= onceWithin != null;
-        Reachability.require(connection().servers(), connection().waiting());
+        connection().requireReachable();
         Duration limit = connection().waitingLimit();
         if (isTry && limit == null) {
             limit = connection().timeout();

@@ -6,7 +6,6 @@ import io.grove.cli.ConnectionOptions;
 import io.grove.cli.GroveCli;
 import io.grove.cli.Output;
 import io.grove.cli.OutputFormat;
-import io.grove.cli.context.Reachability;
 import io.grove.client.GroveClient;
 import io.grove.client.SessionEvent;
 import java.io.IOException;
@@ -43,7 +42,7 @@ public final class ShellCommand extends ConnectedCommand {
 
     @Override
     public Integer call() throws IOException {
-        Reachability.require(ownConnection().servers(), ownConnection().waiting());
+        ownConnection().requireReachable();
         try (Terminal terminal = terminal();
                 GroveClient client = Grove.connect(ownConnection().clientConfig())) {
             boolean isScript = terminal instanceof DumbTerminal;

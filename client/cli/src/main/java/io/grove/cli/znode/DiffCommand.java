@@ -2,7 +2,6 @@ package io.grove.cli.znode;
 
 import io.grove.Grove;
 import io.grove.cli.ConnectionOptions;
-import io.grove.cli.context.Reachability;
 import io.grove.cli.subtree.AccessLists;
 import io.grove.cli.subtree.Change;
 import io.grove.cli.subtree.Subtree;
@@ -59,7 +58,7 @@ public final class DiffCommand extends ReaderCommand {
             return compare(first, lists, reader, gaps, NOT_COMPARED);
         }
         ConnectionOptions there = ownConnection().ofContext(context);
-        Reachability.require(there.servers(), there.waiting());
+        there.requireReachable();
         try (GroveReader elsewhere = Grove.reader(there.configWithoutSession())) {
             return compare(first, lists, elsewhere, gaps, NOT_COMPARED + " in the context " + context);
         }
