@@ -36,7 +36,8 @@ class HostNamesIT {
 
             for (MemberPorts member : layout.members()) {
                 String server = member.host() + ":" + member.client();
-                List<String> create = List.of("create", "/" + member.id(), "--servers", server, "--wait", "2m");
+                List<String> create =
+                        List.of("create", "/" + member.id(), "--servers", server, "--wait=2m", "--timeout=2m");
                 List<String> get = List.of("get", "/" + member.id(), "--servers", server);
                 assertThat(Distribution.run(launcher.command(create)).exitCode())
                         .as(server)
