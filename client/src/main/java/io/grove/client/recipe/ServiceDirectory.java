@@ -100,6 +100,7 @@ public final class ServiceDirectory implements AutoCloseable {
                 .filter(change -> change.path().length() > path.length())
                 .map(change -> change.path().substring(path.length() + 1).split("/", 2)[0])
                 .distinct()
+                // The first changes can arrive during the constructor, before `addresses` is assigned.
                 .filter(listeners::containsKey)
                 .forEach(service -> pass(service, listeners.getOrDefault(service, List.of())));
     }
