@@ -76,11 +76,6 @@ public final class PersistentSortedMap<K extends Comparable<? super K>, V> imple
         return get(key) != null;
     }
 
-    /** The smallest key, or null if there is none. */
-    public @Nullable K firstKey() {
-        return root == null ? null : root.key(0);
-    }
-
     /** The largest key, or null if there is none. */
     public @Nullable K lastKey() {
         return root == null ? null : root.lastKey();

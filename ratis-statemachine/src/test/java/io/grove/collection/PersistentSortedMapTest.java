@@ -23,7 +23,6 @@ class PersistentSortedMapTest {
 
         assertThat(map.isEmpty()).isTrue();
         assertThat(map.get(1)).isNull();
-        assertThat(map.firstKey()).isNull();
         assertThat(map.lastKey()).isNull();
         assertThat(map.minus(1)).isSameAs(map);
         assertThat(map).isEmpty();
@@ -103,7 +102,6 @@ class PersistentSortedMapTest {
             }
             TreeShape.check(map);
             assertThat(map.size()).isEqualTo(size);
-            assertThat(map.firstKey()).isZero();
             assertThat(map.lastKey()).isEqualTo(size - 1);
             for (int i = 0; i < size - 1; i++) {
                 map = map.minus(Math.floorMod(i * -stride, size));
@@ -167,7 +165,6 @@ class PersistentSortedMapTest {
         List<Integer> visited = new ArrayList<>();
         map.forEach((key, value) -> visited.add(key));
         assertThat(visited).isEqualTo(List.copyOf(expected.keySet()));
-        assertThat(map.firstKey()).isEqualTo(expected.isEmpty() ? null : expected.firstKey());
         assertThat(map.lastKey()).isEqualTo(expected.isEmpty() ? null : expected.lastKey());
     }
 

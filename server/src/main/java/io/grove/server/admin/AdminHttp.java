@@ -59,8 +59,7 @@ public final class AdminHttp implements HttpService, AutoCloseable {
     private final long requestMs;
     private final int port;
 
-    private AdminHttp(InetSocketAddress address, AdminPages asked, AdminGuard guard, long requestMs)
-            throws IOException {
+    AdminHttp(InetSocketAddress address, AdminPages asked, AdminGuard guard, long requestMs) throws IOException {
         this.guard = guard;
         this.requestMs = requestMs;
         this.commands = asked.commands();
@@ -88,11 +87,6 @@ public final class AdminHttp implements HttpService, AutoCloseable {
      */
     public static AdminHttp start(InetSocketAddress address, AdminPages pages, AdminGuard guard) throws IOException {
         return new AdminHttp(address, pages, guard, REQUEST_MS);
-    }
-
-    /** The same for everybody, with another time limit from the opening of a connection to its close. */
-    static AdminHttp start(InetSocketAddress address, AdminPages pages, long requestMs) throws IOException {
-        return new AdminHttp(address, pages, AdminGuard.OPEN, requestMs);
     }
 
     /** The page at a path; null if there is none. */

@@ -1,9 +1,5 @@
 package io.grove.server.metrics;
 
-import java.util.Arrays;
-import java.util.Locale;
-import java.util.stream.Collectors;
-
 /**
  * The catalogue of this program's meters. The documentation is made from it, and a test holds it against a live scrape.
  * The meters of the JVM and the process come from Micrometer's binders and keep their names.
@@ -236,6 +232,11 @@ public enum ServerMeter {
         return unit;
     }
 
+    /** Its labels, as the manual lists them. */
+    String labels() {
+        return labels;
+    }
+
     /** What it means. */
     public String meaning() {
         return meaning;
@@ -245,16 +246,5 @@ public enum ServerMeter {
     public String prometheusName() {
         String name = meterName.replace('.', '_') + (kind == Kind.COUNTER ? "_total" : "");
         return unit.isEmpty() || name.endsWith("_" + unit) ? name : name + "_" + unit;
-    }
-
-    /** The table of docs/reference/metrics.md. */
-    public static String documentation() {
-        String head = "| metric | kind | labels | meaning |\n|---|---|---|---|\n";
-        return Arrays.stream(values()).map(ServerMeter::row).collect(Collectors.joining("", head, ""));
-    }
-
-    private String row() {
-        return "| `" + prometheusName() + "` | " + kind.name().toLowerCase(Locale.ROOT) + " | " + labels + " | "
-                + meaning + " |\n";
     }
 }

@@ -167,7 +167,8 @@ class AdminHttpTest {
 
     @Test
     void aRequestHasLimitedTime() throws Exception {
-        try (AdminHttp hasty = AdminHttp.start(ANY, new AdminPages(() -> "", () -> ready, () -> ready, null), 50);
+        try (AdminHttp hasty = new AdminHttp(
+                        ANY, new AdminPages(() -> "", () -> ready, () -> ready, null), AdminGuard.OPEN, 50);
                 Socket socket = new Socket(ANY.getAddress(), hasty.port())) {
             socket.getOutputStream().write("GET /livez HTTP/1.1\r\n".getBytes(StandardCharsets.US_ASCII));
 

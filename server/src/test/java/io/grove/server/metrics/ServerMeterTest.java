@@ -1,5 +1,6 @@
 package io.grove.server.metrics;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.server.request.Operation;
@@ -8,6 +9,8 @@ import io.grove.server.testing.RepositoryFiles;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
+import java.util.Arrays;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +18,15 @@ class ServerMeterTest {
 
     @Test
     void theTableOfTheDocumentationIsThatOfTheCode() throws IOException {
-        RepositoryFiles.assertContains("docs/reference/metrics.md", ServerMeter.documentation());
+        String head = "| metric | kind | labels | meaning |\n|---|---|---|---|\n";
+        String table =
+                Arrays.stream(ServerMeter.values()).map(ServerMeterTest::row).collect(joining("", head, ""));
+        RepositoryFiles.assertContains("docs/reference/metrics.md", table);
+    }
+
+    private static String row(ServerMeter meter) {
+        String kind = meter.kind().name().toLowerCase(Locale.ROOT);
+        return "| `%s` | %s | %s | %s |\n".formatted(meter.prometheusName(), kind, meter.labels(), meter.meaning());
     }
 
     @Test

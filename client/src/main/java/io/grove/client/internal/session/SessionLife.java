@@ -100,7 +100,7 @@ public final class SessionLife {
 
     /** Takes the step for this event. */
     Action take(Event event) {
-        Step step = TABLE.getOrDefault(state, Map.of()).get(event);
+        Step step = step(state, event);
         if (step == null) {
             throw new IllegalStateException(event + " can't happen in " + state);
         }
