@@ -261,9 +261,10 @@ class GroveCliTest {
 
         assertThat(run("status")).isEqualTo(3);
         assertThat(err()).startsWith("grove: no member answers: 127.0.0.1:").hasLineCount(1);
-        for (String command : List.of("get", "create", "watch", "ls")) {
-            assertThat(run(command, "/app")).isEqualTo(3);
+        for (String command : List.of("get /app", "create /app", "watch /app", "ls /app", "top", "audit")) {
+            assertThat(run(command.split(" "))).isEqualTo(3);
             assertThat(err())
+                    .as(command)
                     .startsWith("grove: NO_CONNECTION: connection refused: 127.0.0.1:")
                     .contains("'--wait 30s' waits for it")
                     .hasLineCount(1);

@@ -120,6 +120,7 @@ public final class AuditCommand extends ConnectedCommand {
     }
 
     private int ofEnsemble(AuditOptions wanted) throws InterruptedException {
+        connection().requireReachable();
         try (AuditSurvey survey = new AuditSurvey(connection().configWithoutSession(), wanted, hasOutcome())) {
             remarkOnRoot();
             print(survey.newest(limit));

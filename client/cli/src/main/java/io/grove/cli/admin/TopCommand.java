@@ -46,6 +46,7 @@ public final class TopCommand extends ConnectedCommand {
         if (limit < 1) {
             throw wrongUsage("--limit " + limit + " is less than 1");
         }
+        connection().requireReachable();
         try (EachMember members = new EachMember(connection().configWithoutSession())) {
             boolean isRepeated = !isOnce && output().format() == OutputFormat.TEXT && Terminals.isOutput();
             LoadSummary load = ask(members);
