@@ -5,6 +5,7 @@ import io.grove.cli.policy.TenantLimit;
 import io.grove.client.Tenant;
 import io.grove.client.TenantUsage;
 import io.grove.client.TenantUsage.AtMember;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
@@ -40,7 +41,7 @@ record TenantReport(List<TenantUsage> answers) {
     }
 
     Stream<AtMember> members() {
-        return answers.stream().map(TenantUsage::atMember);
+        return answers.stream().map(TenantUsage::atMember).sorted(Comparator.comparing(AtMember::id));
     }
 
     long delayed() {
