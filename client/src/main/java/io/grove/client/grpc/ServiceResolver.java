@@ -46,9 +46,9 @@ final class ServiceResolver extends NameResolver {
         });
     }
 
-    /** Reports a failed first read, unless the directory has recovered since. */
+    /** Reports a failed first read, unless the directory has recovered or the resolver was shut down since. */
     private void report(Listener2 listener, Throwable failure) {
-        if (!isKnown) {
+        if (!isKnown && !isShutdown) {
             listener.onError(
                     Status.UNAVAILABLE.withDescription("services are not known").withCause(failure));
         }

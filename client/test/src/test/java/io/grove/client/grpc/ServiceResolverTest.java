@@ -56,6 +56,24 @@ class ServiceResolverTest {
         }
     }
 
+    @Test
+    void aQueuedErrorIsDroppedAtShutdown(TestMember member) {
+        member.stop();
+        try (LastingClient client = new LastingClient(() -> Grove.connect(ClientConfig.of(member.address())))) {
+            ServiceDirectory directory = new ServiceDirectory(client, "/services");
+            List<Runnable> queued = new CopyOnWriteArrayList<>();
+            ServiceResolver resolver = new ServiceResolver(directory, "status", queued::add);
+            List<String> calls = start(resolver);
+            directory.close();
+            assertThat(queued).hasSize(1);
+
+            resolver.shutdown();
+            queued.forEach(Runnable::run);
+
+            assertThat(calls).isEmpty();
+        }
+    }
+
     private static List<String> start(ServiceResolver resolver) {
         List<String> calls = new CopyOnWriteArrayList<>();
         resolver.start(new NameResolver.Listener2() {
