@@ -72,8 +72,7 @@ public final class ConnectionOptions {
     @Option(
             names = "--wait",
             paramLabel = "TIME",
-            description = "How long to wait for a member to accept connections; --timeout then limits the wait for a"
-                    + " leader. Default: fail immediately",
+            description = "How long to wait for a member to listen, but not for a leader. Default: fail immediately",
             converter = Time.class)
     private @Nullable Duration waiting;
 
