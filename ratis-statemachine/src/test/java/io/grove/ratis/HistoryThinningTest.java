@@ -1,6 +1,7 @@
 package io.grove.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grove.access.AccessEdit;
@@ -20,15 +21,22 @@ import io.grove.ratis.folder.HistoryFolder;
 import io.grove.ratis.folder.RatisSettings;
 import io.grove.ratis.folder.SnapshotFiles;
 import io.grove.tree.ZnodePath;
+import java.io.File;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a flood leaves of a history that tenants share. Each snapshot interval of the flood fills one log file. */
 @Timeout(120)
@@ -105,11 +113,20 @@ class HistoryThinningTest {
     }
 
     private long prune(long oldestMs, MachineState state) throws Exception {
+        return prune(oldestMs, state, () -> ensemble);
+    }
+
+    private long prune(long oldestMs, MachineState state, Supplier<String> ensembleId) throws Exception {
         group.history = new RatisSettings.History(24 * HOUR_MS, BYTES_MAX, () -> 0);
         Path raft =
                 SnapshotFiles.entries(group.folder("n1").resolve("raft"), "").get(0);
-        HistoryFiles files = new HistoryFiles(group.folder("n1"), raft, () -> ensemble);
+        HistoryFiles files = new HistoryFiles(group.folder("n1"), raft, ensembleId);
         return new HistoryFolder(group.settings("n1", false).storage(), files).prune(oldestMs, state);
+    }
+
+    private long keptBytes() {
+        File[] files = group.folder("n1").resolve("history").toFile().listFiles();
+        return Stream.of(files).mapToLong(File::length).sum();
     }
 
     /** The zxids whose states are rejected. All other states are compared with the member's. */
@@ -129,6 +146,28 @@ class HistoryThinningTest {
 
         assertThat(stopAndPrune(member.state)).isBetween(BYTES_MAX / 2, BYTES_MAX);
 
+        assertThat(rejected()).isNotEmpty().doesNotContain(deletion - 1, deletion);
+    }
+
+    /** Six intervals fit into the limit, and sixteen have to be thinned first. */
+    @ParameterizedTest
+    @ValueSource(ints = {6, 16})
+    void filesThatAreLinkedDuringAPruneDoNotDisplaceATenantsDeletion(int intervals) throws Exception {
+        long deletion = createAndDelete("/quiet/routes");
+        flood(intervals);
+        AtomicBoolean hasFlooded = new AtomicBoolean();
+
+        // Each listing follows a measurement, and asks for the ID to check the seal of this file.
+        Files.createFile(group.folder("n1").resolve("history/foreign.ffffffff"));
+        prune(0, member.state, () -> {
+            if (keptBytes() <= BYTES_MAX && !hasFlooded.getAndSet(true)) {
+                assertThatCode(() -> flood(14)).doesNotThrowAnyException();
+            }
+            return ensemble;
+        });
+
+        assertThat(hasFlooded).isTrue();
+        assertThat(stopAndPrune(member.state)).isBetween(BYTES_MAX / 2, BYTES_MAX);
         assertThat(rejected()).isNotEmpty().doesNotContain(deletion - 1, deletion);
     }
 

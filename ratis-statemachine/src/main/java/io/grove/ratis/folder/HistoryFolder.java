@@ -115,7 +115,7 @@ public final class HistoryFolder {
 
     /** Deletes what is needless, too much or too old, fairly among the state's tenants. Returns the bytes left. */
     public synchronized long prune(long oldestMs, MachineState state) throws IOException {
-        long bytes = bytes();
+        long bytes = bytes(); // Only decreases: files linked meanwhile must be thinned before they displace others.
         if (bytes == 0) {
             return 0;
         }
@@ -125,8 +125,9 @@ public final class HistoryFolder {
         if (isShared && bytes > allowed) {
             HistoryThinning thinning = new HistoryThinning(listing, state);
             Path file = thinning.next(listing, files.kept(), allowed);
-            while (file != null && bytes() > allowed) {
+            while (file != null && bytes > allowed) {
                 Files.deleteIfExists(file);
+                bytes = Math.min(bytes, bytes());
                 listing = files.list();
                 file = thinning.next(listing, files.kept(), allowed);
             }
@@ -134,7 +135,7 @@ public final class HistoryFolder {
         List<Base> bases = thin(listing);
         for (int at = 0; at < bases.size(); at++) {
             deleteBefore(bases.get(at).mark().index());
-            bytes = bytes();
+            bytes = Math.min(bytes, bytes());
             Base after = at + 1 < bases.size() ? bases.get(at + 1) : null;
             if (after == null
                     || (bytes <= allowed
