@@ -266,7 +266,7 @@ class GroveCliTest {
             assertThat(err())
                     .as(command)
                     .startsWith("grove: NO_CONNECTION: connection refused: 127.0.0.1:")
-                    .contains("'--wait 30s' waits for it")
+                    .contains("'--wait 30s' waits for one member")
                     .hasLineCount(1);
         }
         assertThat(run("shell")).isEqualTo(3);

@@ -51,8 +51,8 @@ public final class Reachability {
         while (!refusals.isEmpty()) {
             if (System.nanoTime() - begin >= wait.toNanos()) {
                 throw new ConnectionRefused(refusals
-                        + ": is the ensemble running? '--wait 30s' waits for it, and --servers or GROVE_SERVERS selects"
-                        + " other members");
+                        + ": is the ensemble running? '--wait 30s' waits for one member, and --servers or"
+                        + " GROVE_SERVERS selects other members");
             }
             refusals = CompletableFuture.supplyAsync(() -> refusals(members), later)
                     .join();
