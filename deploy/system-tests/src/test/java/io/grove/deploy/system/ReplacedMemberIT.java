@@ -77,8 +77,11 @@ class ReplacedMemberIT {
             Files.move(data, folder.resolve("new"));
             Files.move(old, data);
 
-            ensemble.start(away);
+            // In the other order, the startup check may detect an old copy, and the member waits instead of exiting.
             ensemble.start(replaced);
+            Distribution.patience()
+                    .await("the old copy running", () -> ensemble.statuses().containsKey(replaced));
+            ensemble.start(away);
 
             assertThat(ensemble.process(replaced).awaitEnd(Distribution.patience()))
                     .isTrue();
