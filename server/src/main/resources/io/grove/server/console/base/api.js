@@ -20,6 +20,11 @@ export class Refusal extends Error {
   }
 }
 
+/** @param {unknown} error */
+export function isDenial(error) {
+  return error instanceof Refusal && error.reason === "NO_AUTH";
+}
+
 /** The member has not answered. */
 export class Unreachable extends Error {}
 

@@ -1,6 +1,6 @@
 import { h } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { Refusal, Unreachable } from "../base/api.js";
+import { isDenial, Refusal, Unreachable } from "../base/api.js";
 import { settings } from "../base/settings.js";
 import { useStore } from "../base/store.js";
 import { dateOf, duration, isoTime, visible } from "../base/text.js";
@@ -75,7 +75,7 @@ export function Problem({ error, isWrite }) {
   const meaning = error instanceof Refusal ? meanings[error.reason] : undefined;
   return h(
     Notice,
-    { kind: error instanceof Refusal && error.reason === "NO_AUTH" ? "warning" : "error" },
+    { kind: isDenial(error) ? "warning" : "error" },
     meaning && h("strong", null, `${meaning} `),
     h("span", null, sentence(error.message)),
   );

@@ -1,4 +1,5 @@
-import { readHere } from "../../base/api.js";
+import { isDenial, readHere } from "../../base/api.js";
+import { self } from "../../base/self.js";
 import { Store } from "../../base/store.js";
 import { childOf, naturally } from "../../base/text.js";
 
@@ -29,6 +30,21 @@ const REFRESH_MS = 30_000;
 function sort(rows) {
   rows.sort((one, other) => naturally(one.name, other.name));
   for (const [at, row] of rows.entries()) row.position = at + 1;
+}
+
+/**
+ * The children of a znode that lead to the user's tenants. Their names are known without a listing.
+ *
+ * @param {string} path
+ * @param {number} depth of the children
+ * @returns {Row[]}
+ */
+function towardsTenants(path, depth) {
+  const roots = (self.value?.ownedRoots ?? []).filter((root) => root.startsWith(childOf(path, "")));
+  const names = new Set(roots.map((root) => root.split("/")[depth] ?? ""));
+  const rows = [...names].map((name) => ({ path: childOf(path, name), name, depth, position: 0 }));
+  sort(rows);
+  return rows;
 }
 
 /** The part of the tree that was opened. It loads children when they are needed, and notices when they change. */
@@ -128,7 +144,8 @@ export class Folders {
       if (isComplete && rows.length <= PAGE) sort(rows);
       this.#put(path, { rows, isComplete, isLoading: false, total, pzxid, loadedAt: Date.now(), error: undefined });
     } catch (error) {
-      this.#put(path, { isLoading: false, error: /** @type {Error} */ (error) });
+      const known = isDenial(error) && { rows: towardsTenants(path, depth), isComplete: false };
+      this.#put(path, { ...known, isLoading: false, error: /** @type {Error} */ (error) });
     }
   }
 

@@ -1,8 +1,10 @@
 import { h } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { isDenial, readHere } from "../../base/api.js";
 import { events } from "../../base/events.js";
 import { useKey } from "../../base/hooks.js";
 import { address, go } from "../../base/route.js";
+import { self } from "../../base/self.js";
 import { count, naturally, readable, shellWord, visible } from "../../base/text.js";
 import { Command, Notice, Problem } from "../../parts/small.js";
 
@@ -71,7 +73,9 @@ export function SearchField({ route }) {
  * @typedef {{ path: string, snippet?: string }} Match
  * @typedef {{ looked: number, matches: number }} Progress
  * @typedef {{ done: true, looked: number, matches: number, more: boolean }} Summary
- * @typedef {{ matches: Match[], looked?: number, summary?: Summary, error?: Error, isStopped?: boolean }} Found
+ * @typedef {{
+ *   matches: Match[], roots?: string[], looked?: number, summaries?: Summary[], error?: Error, isStopped?: boolean
+ * }} Found `summaries`: one for each root that has been searched
  */
 
 /**
@@ -95,9 +99,8 @@ export function SearchResults({ route }) {
     return () => end.abort();
   }, [find, places]);
 
-  const { matches, summary, error, isStopped } = found;
-  const looked = summary?.looked ?? found.looked;
-  const isRunning = !summary && !error && !isStopped;
+  const { matches, roots = ["/"], looked, summaries = [], error, isStopped } = found;
+  const isRunning = summaries.length < roots.length && !error && !isStopped;
   return h(
     "div",
     { class: "matches" },
@@ -128,9 +131,25 @@ export function SearchResults({ route }) {
           ),
         ),
     ),
-    summary?.more && h(Notice, null, `There are more than ${MATCHES_MAX} matches. Use a more specific search.`),
-    h(Command, { command: `grove scan / --data | grep -iF -- ${shellWord(find)}` }),
+    summaries.some(({ more }) => more) &&
+      h(Notice, null, `There are more than ${MATCHES_MAX} matches. Use a more specific search.`),
+    roots.map((root) =>
+      h(Command, { key: root, command: `grove scan ${shellWord(root)} --data | grep -iF -- ${shellWord(find)}` }),
+    ),
   );
+}
+
+/** Where a search starts: at `/`, or at the roots of the user's tenants if `/` is closed to the user. */
+async function searchRoots() {
+  const owned = self.value?.ownedRoots ?? [];
+  if (!owned.length) return ["/"];
+  try {
+    await readHere("TreeService/Get", { path: "/" });
+    return ["/"];
+  } catch (error) {
+    if (isDenial(error)) return owned;
+    throw error;
+  }
 }
 
 /**
@@ -140,7 +159,6 @@ export function SearchResults({ route }) {
  * @param {(change: (former: Found) => Found) => void} update
  */
 async function collect(text, places, signal, update) {
-  const query = new URLSearchParams({ path: "/", text, in: places, limit: String(MATCHES_MAX) });
   /** @type {Match[]} */
   let news = [];
   const publish = () => {
@@ -151,12 +169,17 @@ async function collect(text, places, signal, update) {
   // Not one by one: hundreds may arrive at once.
   const timer = setInterval(publish, 100);
   try {
-    for await (const event of /** @type {AsyncGenerator<Match | Progress | Summary>} */ (
-      events(`api/search?${query}`, signal)
-    )) {
-      if ("done" in event) update((former) => ({ ...former, summary: event }));
-      else if ("path" in event) news.push(event);
-      else update((former) => ({ ...former, looked: event.looked }));
+    const roots = await searchRoots();
+    signal.throwIfAborted();
+    update((former) => ({ ...former, roots }));
+    for (const path of roots) {
+      const query = new URLSearchParams({ path, text, in: places, limit: String(MATCHES_MAX) });
+      for await (const event of /** @type {AsyncGenerator<Match | Progress | Summary>} */ (
+        events(`api/search?${query}`, signal)
+      )) {
+        if ("path" in event) news.push(event);
+        else update((former) => advanced(former, event));
+      }
     }
   } catch (error) {
     if (!signal.aborted) update((former) => ({ ...former, error: /** @type {Error} */ (error) }));
@@ -164,6 +187,17 @@ async function collect(text, places, signal, update) {
     clearInterval(timer);
     if (!signal.aborted) publish();
   }
+}
+
+/**
+ * @param {Found} found
+ * @param {Progress | Summary} event of the root that is being searched
+ * @returns {Found}
+ */
+function advanced(found, event) {
+  const { summaries = [] } = found;
+  const looked = summaries.reduce((sum, summary) => sum + summary.looked, event.looked);
+  return { ...found, looked, summaries: "done" in event ? [...summaries, event] : summaries };
 }
 
 /**
