@@ -36,7 +36,6 @@ def arguments() -> argparse.Namespace:
     (version,) = re.findall(r"(?m)^appVersion: (.*)", (CHART / "Chart.yaml").read_text())
     parser.add_argument("scenario", nargs="*", help="default all")
     parser.add_argument("--tag", default=version, help="of the image `grove` on the nodes; default %(default)s")
-    parser.add_argument("--released-tag", help="of the last release's image; default that of --tag")
     parser.add_argument("--set", action="append", default=[], metavar="KEY=VALUE", help="a value for each release")
     parser.add_argument("--rounds", type=int, default=1, help="for scenarios that repeat their event; default 1")
     parser.add_argument("--prefix", default="trial", help="of the namespaces; default %(default)s")
@@ -74,7 +73,7 @@ def main() -> None:
         print(*(given.scenario or SCENARIOS), sep="\n")
         return
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
-    options = Options(given.tag, given.released_tag or given.tag, given.set, given.rounds)
+    options = Options(given.tag, given.set, given.rounds)
     failed = []
     for name in given.scenario or SCENARIOS:
         say(f"==== {name}: {summary(SCENARIOS[name])}")

@@ -19,7 +19,6 @@ class Options:
     """What the command line says."""
 
     tag: str
-    released_tag: str
     values: Sequence[str]
     rounds: int
 
@@ -34,6 +33,13 @@ class Trial:
     folder: Path
     # What is entered here ends with the scenario.
     cleanup: ExitStack
+
+    def start_over(self) -> None:
+        """Replace the namespace with an empty one."""
+        self.cleanup.close()
+        self.namespace.delete()
+        self.namespace.kubectl("wait", "--for=delete", "namespace", self.namespace.name, "--timeout=5m")
+        self.namespace.create()
 
     def flags(self, *values: str) -> list[str]:
         """Give Helm's flags for the image, ZooKeeper's port, the values of the command line, and these."""

@@ -4,9 +4,9 @@ import shutil
 from pathlib import Path
 
 from runner.basics import require
+from runner.releases import FIRST_CHART, RELEASES, released_chart
 from runner.trial import CHART, Trial
 from scenarios.from_zookeeper import SHOP
-from scenarios.released_upgrade import released_chart
 
 # Only the objects matter, so no pod gets a node.
 IDLE = "nodeSelector.nowhere=nowhere"
@@ -23,7 +23,7 @@ def parent(folder: Path, dependency: Path, values: str = "") -> Path:
 
 def released_dependency(trial: Trial) -> None:
     """There the ensemble had the name of its parent's release."""
-    namespace, old = trial.namespace, released_chart(trial.folder)
+    namespace, old = trial.namespace, released_chart(trial.folder, FIRST_CHART)
     namespace.helm("install", "shop", parent(trial.folder / "old", old), f"--set=grove.{IDLE}")
     before = namespace.get("statefulset", "shop")["metadata"]["uid"]
     flags = ("--reset-then-reuse-values", "--no-hooks")
@@ -52,25 +52,26 @@ def name_of_another_chart(trial: Trial) -> None:
     require("The StatefulSet old-zookeeper is not Grove's" in said, said)
 
 
-def applied(trial: Trial) -> None:
-    """What `helm template` gives can be applied over the last release, and again with other values."""
-    old = released_chart(trial.folder)
+def applied(trial: Trial, name: str, old: Path) -> None:
+    """What `helm template` gives can be applied over a released chart, and again with other values."""
     for chart, value in (old, "heap=256m"), (CHART, "heap=256m"), (CHART, "heap=300m,commonLabels.team=a"):
-        manifests = trial.namespace.helm("template", "grove", chart, *trial.flags(IDLE, "tls.enabled=false", value))
+        manifests = trial.namespace.helm("template", name, chart, *trial.flags(IDLE, "tls.enabled=false", value))
         trial.namespace.kubectl("apply", "-f", "-", given=manifests)
 
 
-def reused_values(trial: Trial) -> None:
-    """With --reuse-values, the chart gets the defaults of the last release, which lack all later values."""
-    trial.namespace.helm("install", "reused", released_chart(trial.folder), *trial.flags(IDLE, "tls.hosts={b,a}"))
-    trial.namespace.helm("upgrade", "reused", CHART, "--reuse-values")
-    trial.namespace.helm("upgrade", "reused", CHART, "--reuse-values", "--set=tls.hosts={a,b,localhost}")
-    trial.namespace.helm("rollback", "reused", "1")
+def reused_values(trial: Trial, name: str, old: Path) -> None:
+    """With --reuse-values, the chart gets the defaults of a released chart, which lack all later values."""
+    trial.namespace.helm("install", name, old, *trial.flags(IDLE, "tls.hosts={b,a}"))
+    trial.namespace.helm("upgrade", name, CHART, "--reuse-values")
+    trial.namespace.helm("upgrade", name, CHART, "--reuse-values", "--set=tls.hosts={a,b,localhost}")
+    trial.namespace.helm("rollback", name, "1")
 
 
 def play(trial: Trial) -> None:
     """Upgrade with Helm, and with kubectl."""
     released_dependency(trial)
     name_of_another_chart(trial)
-    applied(trial)
-    reused_values(trial)
+    for commit in RELEASES:
+        old = released_chart(trial.folder, commit)
+        applied(trial, f"applied-{commit}", old)
+        reused_values(trial, f"reused-{commit}", old)

@@ -1,26 +1,20 @@
-"""An installation of the last release is upgraded in place, rolled back, and upgraded again."""
+"""An installation of each release is upgraded in place, rolled back, and upgraded again.
 
-from pathlib import Path
+The nodes need an image of each release, with a tag such as commit-123f377d.
+"""
 
-from runner.basics import CHECKOUT, require, run
+from runner.basics import require, say
+from runner.releases import FIRST_CHART, RELEASES, released_chart
 from runner.trial import CHART, Trial
 
-# Members of that release can lose a session when their addresses change.
+# Members of the release with the first chart can lose a session when their addresses change.
 ALL_CLIENTS = ("grove-service", "grove-names", "zookeeper-service", "zookeeper-twice", "zookeeper-names")
 
 
-def released_chart(folder: Path) -> Path:
-    """Take the chart out of Git's history. It has links to the files for monitoring."""
-    commit = (CHECKOUT / "deploy/helm/tests/released").read_text().strip()
-    run("git", "-C", CHECKOUT, "archive", "-o", folder / "released.tar", commit, "deploy/helm", "deploy/monitoring")
-    run("tar", "-xf", folder / "released.tar", "-C", folder)
-    return folder / "deploy/helm/grove"
-
-
-def play(trial: Trial) -> None:
+def upgrade_from(trial: Trial, commit: str) -> None:
     """Data and authority stay, and each step gives all pods its image."""
-    old, new = trial.options.released_tag, trial.options.tag
-    trial.install(f"image.tag={old}", chart=released_chart(trial.folder))
+    old, new = f"commit-{commit}", trial.options.tag
+    trial.install(f"image.tag={old}", chart=released_chart(trial.folder, commit))
     witness = trial.witness()
     authority = trial.namespace.get("secret", "grove-certificate")["data"]["ca.crt"]
     for tag, command in (
@@ -29,9 +23,17 @@ def play(trial: Trial) -> None:
         (new, ["upgrade", "grove", CHART, *trial.flags()]),
     ):
         trial.namespace.helm(*command)
-        trial.check(witness, may_expire=ALL_CLIENTS)
+        trial.check(witness, may_expire=ALL_CLIENTS if commit == FIRST_CHART else ())
         images = {pod["spec"]["containers"][0]["image"] for pod in trial.pods().values()}
         require(images == {f"grove:{tag}"}, f"the pods have {images}")
         now = trial.namespace.get("secret", "grove-certificate")["data"]["ca.crt"]
         require(now == authority, "the authority has changed")
     trial.namespace.helm("test", "grove")
+
+
+def play(trial: Trial) -> None:
+    """Start from each release in an empty namespace."""
+    for commit in RELEASES:
+        say(f"from {commit}")
+        upgrade_from(trial, commit)
+        trial.start_over()

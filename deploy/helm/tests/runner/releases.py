@@ -1,0 +1,24 @@
+"""The released commits that have a chart. As a program, it prints them."""
+
+from pathlib import Path
+
+from runner.basics import CHECKOUT, run
+
+FIRST_CHART = "123f377d"
+"""The commit with chart 0.1."""
+
+_COMMITS = [line[: len(FIRST_CHART)] for line in (CHECKOUT / "deploy/release/commits").read_text().splitlines()]
+RELEASES = _COMMITS[_COMMITS.index(FIRST_CHART) :]
+
+
+def released_chart(folder: Path, commit: str) -> Path:
+    """Take a chart out of Git's history. It has links to the files for monitoring."""
+    archive, files = folder / f"{commit}.tar", folder / commit
+    files.mkdir(exist_ok=True)
+    run("git", "-C", CHECKOUT, "archive", "-o", archive, commit, "deploy/helm", "deploy/monitoring")
+    run("tar", "-xf", archive, "-C", files)
+    return files / "deploy/helm/grove"
+
+
+if __name__ == "__main__":
+    print(*RELEASES)
