@@ -8,7 +8,7 @@ import time
 import urllib.parse
 import urllib.request
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
@@ -24,6 +24,13 @@ _SCRAPE_SECONDS = 2
 _SHORTEST_SECONDS = 5 * _SCRAPE_SECONDS
 _RESOLVE_SECONDS = 30
 _UNIT_SECONDS = {"m": 60, "h": 3600, "d": 86_400}
+_SUBJECTS = {
+    "GroveCertificateEnds": "instance",
+    "GroveDiskFillsUp": "instance",
+    "GroveTenantNearLimit": "tenant",
+    "GroveTenantThrottled": "tenant",
+}
+"""The label that an incident has to match, too."""
 
 
 def accelerate(rules: str) -> str:
@@ -42,8 +49,14 @@ def memories(rules: str) -> dict[str, int]:
     return {name: max(map(int, re.findall(r"\[(\d+)s\]", text)), default=0) for name, text in found}
 
 
+def title(labels: Mapping[str, str]) -> str:
+    """Return an alert's name, with its host or tenant if that matters: "GroveTenantThrottled for shipping"."""
+    name = labels["alertname"]
+    return f"{name} for {labels[_SUBJECTS[name]].split(':')[0]}" if name in _SUBJECTS else name
+
+
 class Alerts:
-    """Thread-safe."""
+    """Thread-safe. Methods take alerts by their `title`."""
 
     def __init__(self, run: Run, program: Path, ca: Path) -> None:
         """Start Prometheus, and watch it."""
@@ -92,13 +105,16 @@ class Alerts:
             if result["value"][1] != self._term:
                 self._term = result["value"][1]
                 self.elections.append(now)
-        firing = {found["metric"]["alertname"]: found["metric"] for found in self._query('ALERTS{alertstate="firing"}')}
+        firing = {title(found["metric"]): found["metric"] for found in self._query('ALERTS{alertstate="firing"}')}
         with self._guard:
             self.fired.update(firing.keys() - self._firing)
             self._firing = set(firing)
             for name, labels in firing.items():
                 if not self._causes[name] and now > self._tolerated_until.get(name, 0):
                     self._run.violation(f"an alert fires without a cause: {labels}")
+
+    def _memory(self, name: str) -> int:
+        return self._memories[name.split()[0]]
 
     @contextlib.contextmanager
     def causing(self, *names: str) -> Iterator[None]:
@@ -109,7 +125,7 @@ class Alerts:
         with self._guard:
             self._causes.subtract(names)
             for name in names:
-                self._tolerated_until[name] = time.monotonic() + self._memories[name] + _RESOLVE_SECONDS
+                self._tolerated_until[name] = time.monotonic() + self._memory(name) + _RESOLVE_SECONDS
 
     def expect(self, name: str, seconds: float = 120) -> None:
         """Wait for an alert that an incident has to fire."""
@@ -120,4 +136,4 @@ class Alerts:
 
     def are_quiet(self) -> bool:
         """Return whether only alerts fire that look back for minutes."""
-        return all(self._memories[name] > _SPEED for name in self._firing)
+        return all(self._memory(name) > _SPEED for name in self._firing)

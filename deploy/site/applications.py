@@ -128,9 +128,9 @@ class Applications:
             self.tenants[name].excuses.append(Excuse(began, time.monotonic()))
             self.tenants[name].excuses.remove(Excuse(began, math.inf))
 
-    def check(self, elections: list[float]) -> float:
-        """Check the histories so far, and return the longest handover of a lock."""
-        longest = 0.0
+    def check(self, elections: list[float]) -> list[float]:
+        """Check the histories so far, and return how long each handover of a lock took."""
+        waits = []
         for name, tenant in self.tenants.items():
             operations, holds = list(tenant.operations), list(tenant.holds)
             problems = [
@@ -141,12 +141,12 @@ class Applications:
             if tenant.acknowledged(math.inf) > len(tenant.attempts) + len(self.running):
                 problems.append("the counter exceeds the number of writes that were sent")
             for wait, hold in handovers(holds, [*tenant.excuses, *(Excuse(one, one) for one in elections)]):
-                longest = max(longest, wait)
+                waits.append(wait)
                 if wait > EXPIRY_BOUND_SECONDS:
                     problems.append(f"the lock was blocked for {wait:.1f} s before {hold}")
             for problem in problems[:10]:
                 self._run.violation(f"{name}: {problem}")
-        return longest
+        return waits
 
     def summary(self) -> str:
         """Return how much was checked."""

@@ -54,6 +54,8 @@ def observe(site: Installation) -> None:
     if doctor.returncode != 0 and not _EARLIER_EVENTS.fullmatch(doctor.stdout):
         problems.append(f"grove doctor: {doctor.stdout}{doctor.stderr}")
     problems += [f"{name} does not work" for name in applications.idle_since(began)]
+    if site.owner.saw_change < began:
+        problems.append("the console's watch reports no change")
     for name, application in applications.running.items():
         if application.cached and (application.cached[0] <= version or application.cached[1] != CACHED_ZNODES):
             problems.append(f"the cache of {name} is stale: {application.cached}, but the version was {version}")

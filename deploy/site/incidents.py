@@ -97,9 +97,10 @@ def fill_disk(site: Installation, random: Random) -> None:
     host = random.choice(_MORTAL_HOSTS)
     process = site.ensemble.members[host].process
     site.run.say(f"  the disk of {host.name} fills")
-    with site.alerts.causing("GroveDiskFillsUp", "GroveSnapshotFails", *_MEMBER_LOST):
+    alert = f"GroveDiskFillsUp for {host.name}"
+    with site.alerts.causing(alert, "GroveSnapshotFails", *_MEMBER_LOST):
         site.machines.fill_disk(host, 100 * _MIB)
-        site.alerts.expect("GroveDiskFillsUp")
+        site.alerts.expect(alert)
 
         def has_exited() -> bool:
             if shutil.disk_usage(site.machines.disk(host)).free > 8 * _MIB:
@@ -118,9 +119,10 @@ def expire_certificate(site: Installation, random: Random) -> None:
     """Let a member's certificate expire, and then renew those of all members, the proxy and the clients."""
     host = random.choice(_CERTIFICATE_HOSTS)
     site.run.say(f"  the certificate of {host.name} expires")
-    with site.alerts.causing("GroveCertificateEnds", *_MEMBER_LOST):
+    alert = f"GroveCertificateEnds for {host.name}"
+    with site.alerts.causing(alert, *_MEMBER_LOST):
         site.certificates.expire_soon(host, _CERTIFICATE_SECONDS)
-        site.alerts.expect("GroveCertificateEnds")
+        site.alerts.expect(alert)
         site.alerts.expect("GroveMemberDown")
         site.certificates.renew_all()
         site.proxy.reload()
@@ -144,13 +146,14 @@ def jump_clock(site: Installation, random: Random) -> None:
 def flood(site: Installation, _: Random) -> None:
     """Let a tenant exceed its limits on requests and bytes."""
     site.run.say("  the tenant shipping floods")
+    alerts = ("GroveTenantThrottled for shipping", "GroveTenantNearLimit for shipping")
     with (
-        site.alerts.causing("GroveTenantThrottled", "GroveTenantNearLimit", "GroveOverloaded"),
+        site.alerts.causing(*alerts, "GroveOverloaded"),
         site.applications.stalling("shipping"),
         site.workload.flooding("shipping", site.owner.secret),
     ):
-        site.alerts.expect("GroveTenantThrottled")
-        site.alerts.expect("GroveTenantNearLimit")
+        for alert in alerts:
+            site.alerts.expect(alert)
 
 
 def delete_and_undo(site: Installation, random: Random) -> None:

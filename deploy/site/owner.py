@@ -1,10 +1,14 @@
 """The owner of the tenant `shipping`, who keeps the console open and must never see the other tenants."""
 
+import contextlib
 import http.client
 import itertools
 import json
 import re
+import time
+import urllib.error
 import urllib.request
+from typing import cast
 
 from credentials import Certificates
 from ensemble import CONSOLE_PORT, Ensemble
@@ -13,7 +17,25 @@ from run import Run
 
 _FOREIGN = re.compile(r"/billing|kafka|ballast|sasl:(?!billing.* /shipping/count +NO_AUTH)")
 """The audit log shows an owner who was denied in the subtree, and Curator keeps trying to read the counter."""
-_PAGES = ("members", "load", "audit", "sessions", "locks?path=/shipping", "history?path=/shipping/count")
+_TREE = "call/grove.v1.TreeService"
+_PAGES = (
+    ("members", None),
+    ("load", None),
+    ("audit", None),
+    ("sessions", None),
+    ("locks?path=/shipping", None),
+    ("history?path=/shipping/count", None),
+    ("timeline?path=/shipping", None),
+    ("search?path=/shipping&text=rate", None),
+    (f"{_TREE}/ListChildren", {"path": "/shipping/config"}),
+    (f"{_TREE}/Get", {"path": "/shipping/count"}),
+)
+_FORBIDDEN_PAGES = (
+    ("search?path=/billing&text=rate", None),
+    ("watch?path=/billing&recursive=true", None),
+    (f"{_TREE}/Get", {"path": "/billing/count"}),
+)
+_WATCH_SECONDS = 60
 _COMMANDS = (
     ("audit", "--since=1m"),
     ("sessions", "list"),
@@ -34,31 +56,61 @@ class Owner:
         self.auth_file = run.folder / "secrets" / "shipping.auth"
         self.secret = self.auth_file.read_text().strip().split(":")[2]
         self.failures: list[str] = []
+        self.saw_change = 0.0
+        """When the console's watch last reported a change, on the monotonic clock."""
         self._run, self._ensemble = run, ensemble
-        self._pages, self._commands = itertools.cycle(_PAGES), itertools.cycle(_COMMANDS)
+        self._pages, self._commands = itertools.cycle(_PAGES + _FORBIDDEN_PAGES), itertools.cycle(_COMMANDS)
         self._token = ""
         self._browser = urllib.request.build_opener(
             urllib.request.HTTPSHandler(context=certificates.context()), urllib.request.HTTPCookieProcessor()
         )
         run.repeat("the console", 1, self._browse)
+        run.repeat("the console's watch", 1, self._watch)
 
-    def _send(self, page: str, body: object = None) -> str:
+    def _open(self, page: str, body: object = None) -> http.client.HTTPResponse:
         headers = {_TOKEN_HEADER: self._token, "Content-Type": "application/json", "Origin": _CONSOLE}
         data = None if body is None else json.dumps(body).encode()
-        with self._browser.open(urllib.request.Request(f"{_CONSOLE}/api/{page}", data, headers), timeout=10) as answer:
+        request = urllib.request.Request(f"{_CONSOLE}/api/{page}", data, headers)
+        return cast("http.client.HTTPResponse", self._browser.open(request, timeout=10))
+
+    def _send(self, page: str, body: object = None) -> str:
+        with self._open(page, body) as answer:
             self._token = answer.headers.get(_TOKEN_HEADER, self._token)
-            return str(answer.read().decode())
+            return answer.read().decode()
 
     def _browse(self) -> None:
-        page = next(self._pages)
+        page, body = next(self._pages)
         try:
             identity = json.loads(self._send("self"))
             self._token = identity["token"]
             if not identity.get("user"):
                 self._send("login", {"user": "shipping", "password": self.secret})
-            self._inspect(f"the console's {page}", self._send(page))
+            if (page, body) in _FORBIDDEN_PAGES:
+                self._trespass(page, body)
+            else:
+                self._inspect(f"the console's {page}", self._send(page, body))
         except (OSError, http.client.HTTPException) as problem:
             self.failures.append(f"the console's {page}: {problem}")
+
+    def _trespass(self, page: str, body: object) -> None:
+        try:
+            self._open(page, body).close()
+            self._run.violation(f"the console's {page} accepts another tenant's path")
+        except urllib.error.HTTPError as rejection:
+            if b"NO_AUTH" not in rejection.read():
+                raise
+
+    def _watch(self) -> None:
+        """Keep a stream open for a minute, or until it fails. A healthy period requires changes from it."""
+        end = time.monotonic() + _WATCH_SECONDS
+        with (
+            contextlib.suppress(OSError, http.client.HTTPException),
+            self._open("watch?path=/shipping&recursive=true") as stream,
+        ):
+            while time.monotonic() < end and (line := stream.readline().decode()):
+                self._inspect("the console's watch", line)
+                if "/shipping/count" in line:
+                    self.saw_change = time.monotonic()
 
     def run_command(self, zxid: int) -> None:
         """Run the next command that shows the tenant. After a clock jump, the history needs a recent zxid."""

@@ -18,7 +18,10 @@ from installation import Installation, Programs
 from resources import Resources
 from run import AbortError, Run
 
+_FULL_SECONDS = 7200
 _TRANSFER_SECONDS = 3
+_SLOW_HANDOVER_SECONDS = 8
+"""A session lasts 10 s, and a holder's last heartbeat precedes the cut."""
 _ENDING_SECONDS = 240
 """About what the last incidents and the restore take."""
 
@@ -75,7 +78,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     for name in ("folder", "grove", "released", "prometheus", "built"):
         parser.add_argument(f"--{name}", type=Path, required=True)
-    parser.add_argument("--seconds", type=int, default=7200)
+    parser.add_argument("--seconds", type=int, default=_FULL_SECONDS)
     parser.add_argument("--seed", type=int, default=Random().randrange(1_000_000))
     options = parser.parse_args()
     run = Run(options.folder)
@@ -87,8 +90,11 @@ def main() -> int:
             live(site, resources, Random(options.seed), options.seconds)
         finally:
             resources.plot(options.folder / "resources.png")
-        longest = site.applications.check(site.alerts.elections)
-        run.say(f"checked {site.applications.summary()}; the longest handover took {longest:.1f} s")
+        waits = site.applications.check(site.alerts.elections)
+        slow = sum(wait > _SLOW_HANDOVER_SECONDS for wait in waits)
+        run.say(f"checked {site.applications.summary()}; {slow} slow handovers, the longest {max(waits):.1f} s")
+        if not slow and options.seconds >= _FULL_SECONDS:
+            run.violation("no handover of a lock was slow enough to test the expiry bound")
         run.say(f"alerts: {dict(site.alerts.fired)}")
     except (AbortError, subprocess.TimeoutExpired) as problem:
         run.violation(f"the run was aborted: {problem}")

@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from alerts import accelerate, memories
+from alerts import accelerate, memories, title
 from history import Excuse, Hold, Operation, check_counter, check_holders, handovers
 from run import REPOSITORY
 from trend import growth
@@ -62,6 +62,13 @@ def test_a_leak_is_told_from_a_cache_that_fills_and_empties() -> None:
     cached = [45, 46, 49, 44, 40, 34, 46, 34, 45, 47]
     assert not growth("heap, MiB", cached)
     assert growth("heap, MiB", [heap + 2 * sample for sample, heap in enumerate(cached)])
+
+
+def test_an_alert_about_another_tenant_or_host_is_another_alert() -> None:
+    labels = {"instance": "host2.site.test:9290", "tenant": "billing"}
+    assert title({"alertname": "GroveTenantThrottled", **labels}) == "GroveTenantThrottled for billing"
+    assert title({"alertname": "GroveDiskFillsUp", **labels}) == "GroveDiskFillsUp for host2.site.test"
+    assert title({"alertname": "GroveMemberDown", **labels}) == "GroveMemberDown"
 
 
 def test_no_time_in_the_shipped_alerts_keeps_its_length() -> None:
