@@ -7,13 +7,13 @@ permissions:
   contents: read
 jobs:
   test:
-    # GitHub's own runners end a job after six hours.
-    runs-on: ${{ vars.NIGHTLY_RUNNER || 'ubuntu-24.04' }}
+    # GitHub's own runners end a job after six hours, which is too early.
+    runs-on: ${{ vars.NIGHTLY_RUNNER }}
     timeout-minutes: 1200
     container:
       image: debian:12
-      # Stages create namespaces and mount loop devices.
-      options: --init --privileged --volume /dev:/dev
+      # Stages create namespaces and mount loop devices. An overlay's writable layer cannot be on another overlay.
+      options: --init --privileged --volume /dev:/dev --volume /tmp
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
       - uses: actions/checkout@v4
@@ -22,7 +22,7 @@ jobs:
           persist-credentials: false
       - uses: ./.github/actions/setup
       - run: bash .ci/run all
-      - if: failure()
+      - if: failure() || cancelled()
         uses: actions/upload-artifact@v4
         with:
           name: logs
