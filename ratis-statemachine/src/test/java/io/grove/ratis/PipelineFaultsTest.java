@@ -3,11 +3,17 @@ package io.grove.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.grove.command.Batch;
+import io.grove.command.Command;
+import io.grove.command.CommandEnvelope;
 import io.grove.ratis.StallingLinks.Traffic;
 import io.grove.ratis.folder.RatisSettings;
+import io.grove.tree.CreateMode;
+import io.grove.tree.SessionId;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -78,14 +84,13 @@ class PipelineFaultsTest {
         String follower = group.idOf(group.anyFollower());
         group.close(follower);
         for (int i = 0; i < 20; i++) {
-            assertThat(leader.node.propose(TestMember.batch(600 << 10, "/" + i)))
-                    .succeedsWithin(TestGroup.LIMIT);
+            assertThat(leader.node.propose(incompressible(i))).succeedsWithin(TestGroup.LIMIT);
         }
         group.awaitEqual(21);
         assertThat(leader.node.takeSnapshot()).succeedsWithin(TestGroup.LIMIT);
         await().atMost(TestGroup.LIMIT)
                 .until(() -> leader.division().getRaftLog().getStartIndex() > 15);
-        CompletableFuture<Void> reset = links.resetAfter(5 << 20);
+        CompletableFuture<Void> reset = links.resetAfter(Traffic.requests(group.idOf(leader), follower), 5 << 20);
 
         TestMember returned = group.start(follower, false);
 
@@ -94,5 +99,13 @@ class PipelineFaultsTest {
         assertThat(returned.division().getStateMachine().getLatestSnapshot().getIndex())
                 .isEqualTo(
                         leader.division().getStateMachine().getLatestSnapshot().getIndex());
+    }
+
+    /** Snapshots are compressed, so only random data makes one large. */
+    private static Batch incompressible(int number) {
+        byte[] data = new byte[600 << 10];
+        new Random(number).nextBytes(data);
+        Command create = new Command.Create("/" + number, data, CreateMode.PERSISTENT, SessionId.NONE);
+        return new Batch(1_000, List.of(CommandEnvelope.ofEnsemble(create)));
     }
 }

@@ -37,9 +37,9 @@ final class StallingLinks implements AutoCloseable {
         return thread;
     });
 
-    private volatile Reset reset = new Reset(Long.MAX_VALUE, new CompletableFuture<>());
+    private volatile Reset reset = new Reset(null, Long.MAX_VALUE, new CompletableFuture<>());
 
-    private record Reset(long afterBytes, CompletableFuture<Void> done) {}
+    private record Reset(Traffic traffic, long afterBytes, CompletableFuture<Void> done) {}
 
     /**
      * The data from one member to another: requests, or answers to the other's requests. These have separate
@@ -86,9 +86,9 @@ final class StallingLinks implements AutoCloseable {
         return () -> waiting.forEach(CountDownLatch::countDown);
     }
 
-    /** Resets the next connection that carries more than this number of bytes; the result completes then. */
-    CompletableFuture<Void> resetAfter(long bytes) {
-        Reset next = new Reset(bytes, new CompletableFuture<>());
+    /** Resets the next connection of this traffic that carries more than this number of bytes; the result completes then. */
+    CompletableFuture<Void> resetAfter(Traffic traffic, long bytes) {
+        Reset next = new Reset(traffic, bytes, new CompletableFuture<>());
         reset = next;
         return next.done();
     }
@@ -166,7 +166,9 @@ final class StallingLinks implements AutoCloseable {
                     count = from.getInputStream().read(buffer)) {
                 pass(traffic);
                 total += count;
-                if (total > reset.afterBytes() && reset.done().complete(null)) {
+                if (traffic.equals(reset.traffic())
+                        && total > reset.afterBytes()
+                        && reset.done().complete(null)) {
                     List.of(from, to).forEach(this::close);
                 }
                 to.getOutputStream().write(buffer, 0, count);
