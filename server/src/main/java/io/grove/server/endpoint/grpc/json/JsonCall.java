@@ -22,18 +22,15 @@ import org.slf4j.LoggerFactory;
  * A unary call as gRPC's services and interceptors see it. Its body follows later, so that limits and credentials are
  * checked before it is read. Used by the loop of its connection, except for the answer, which may come from any thread.
  */
-final class JsonCall<T, R> extends ServerCall<T, R> {
+final class JsonCall<T, R> extends LocalCall<T, R> {
     private static final Logger LOG = LoggerFactory.getLogger(JsonCall.class);
 
-    private final MethodDescriptor<T, R> method;
-    private final Attributes connection;
     private final Executor loop;
     private final Consumer<Outcome> receiver;
 
     private ServerCall.@Nullable Listener<T> listener;
     private volatile Metadata headers = new Metadata();
     private volatile @Nullable Message answer;
-    private volatile boolean isCancelled;
     private boolean isOver;
 
     /** How the call has ended, with the answer if that is OK. */
@@ -61,8 +58,7 @@ final class JsonCall<T, R> extends ServerCall<T, R> {
     }
 
     private JsonCall(MethodDescriptor<T, R> method, Attributes connection, Executor loop, Consumer<Outcome> receiver) {
-        this.method = method;
-        this.connection = connection;
+        super(method, connection);
         this.loop = loop;
         this.receiver = receiver;
     }
@@ -133,11 +129,6 @@ final class JsonCall<T, R> extends ServerCall<T, R> {
     }
 
     @Override
-    public void request(int messages) {
-        // There is one, and it follows by itself.
-    }
-
-    @Override
     public void sendHeaders(Metadata sent) {
         headers = sent;
     }
@@ -158,20 +149,5 @@ final class JsonCall<T, R> extends ServerCall<T, R> {
                 receiver.accept(outcome);
             }
         });
-    }
-
-    @Override
-    public boolean isCancelled() {
-        return isCancelled;
-    }
-
-    @Override
-    public Attributes getAttributes() {
-        return connection;
-    }
-
-    @Override
-    public MethodDescriptor<T, R> getMethodDescriptor() {
-        return method;
     }
 }

@@ -18,15 +18,12 @@ import org.jspecify.annotations.Nullable;
  * A call whose answers are a stream, made by a part of this member in the name of a client. The services and
  * interceptors see it as they see those of gRPC.
  */
-public final class MemberStream<T, R> extends ServerCall<T, R> {
-    private final MethodDescriptor<T, R> method;
-    private final Attributes connection;
+public final class MemberStream<T, R> extends LocalCall<T, R> {
     private final Executor loop;
     private final Receiver receiver;
     private final Context.CancellableContext context = Context.ROOT.withCancellation();
 
     private ServerCall.@Nullable Listener<T> listener;
-    private volatile boolean isCancelled;
 
     /** Used by the loop only. */
     private boolean isOver;
@@ -44,8 +41,7 @@ public final class MemberStream<T, R> extends ServerCall<T, R> {
     }
 
     private MemberStream(MethodDescriptor<T, R> method, Attributes connection, Executor loop, Receiver receiver) {
-        this.method = method;
-        this.connection = connection;
+        super(method, connection);
         this.loop = loop;
         this.receiver = receiver;
     }
@@ -105,11 +101,6 @@ public final class MemberStream<T, R> extends ServerCall<T, R> {
     }
 
     @Override
-    public void request(int messages) {
-        // There is one, and it follows by itself.
-    }
-
-    @Override
     public void sendHeaders(Metadata headers) {
         // The services send none.
     }
@@ -132,20 +123,5 @@ public final class MemberStream<T, R> extends ServerCall<T, R> {
             receiver.ended(status, trailers);
         }
         later(() -> end(false));
-    }
-
-    @Override
-    public boolean isCancelled() {
-        return isCancelled;
-    }
-
-    @Override
-    public Attributes getAttributes() {
-        return connection;
-    }
-
-    @Override
-    public MethodDescriptor<T, R> getMethodDescriptor() {
-        return method;
     }
 }
