@@ -79,11 +79,6 @@ public final class ZnodeTree {
         return rewrite(path.parent(), parent -> parent.withPlaced(path.name(), null));
     }
 
-    /** Sets the data of a znode. */
-    public ZnodeTree setData(ZnodePath path, byte @Nullable [] data, long zxid, long timeMs) {
-        return rewrite(path, znode -> znode.withData(data, zxid, timeMs));
-    }
-
     /** Sets the access control list of a znode. */
     public ZnodeTree setAcl(ZnodePath path, Acl acl) {
         return rewrite(path, znode -> znode.withAcl(acl));

@@ -21,7 +21,9 @@ import io.grove.tree.Identity;
 import io.grove.tree.Permission;
 import io.grove.tree.Quota;
 import io.grove.tree.SessionId;
+import io.grove.tree.Trail;
 import io.grove.tree.ZnodePath;
+import io.grove.tree.ZnodeTree;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -161,5 +163,11 @@ public final class States {
                         .append(Described.text(znode.stat()))
                         .append(Described.text(znode.acl())));
         return text.toString();
+    }
+
+    /** The tree with other data in an existing znode. */
+    public static ZnodeTree withData(ZnodeTree tree, ZnodePath path, byte[] data, long zxid, long timeMs) {
+        Trail trail = tree.trail(path);
+        return trail.with(trail.znode().withData(data, zxid, timeMs));
     }
 }

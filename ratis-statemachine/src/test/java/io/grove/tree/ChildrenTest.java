@@ -1,5 +1,6 @@
 package io.grove.tree;
 
+import static io.grove.testing.States.withData;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -66,10 +67,10 @@ class ChildrenTest {
         assertThat(counts(tree, A)).containsExactly(2L, 6L);
         assertThat(counts(tree, ZnodePath.ROOT)).containsExactly(6L, 6L);
 
-        ZnodeTree written = tree.setData(deep, new byte[2], 4, 4).setData(A, new byte[100], 5, 5);
+        ZnodeTree written = withData(withData(tree, deep, new byte[2], 4, 4), A, new byte[100], 5, 5);
         assertThat(counts(written, A)).containsExactly(2L, 3L);
         assertThat(counts(written, ZnodePath.ROOT)).containsExactly(6L, 103L);
-        assertThat(counts(written.setData(deep, null, 6, 6), A)).containsExactly(2L, 1L);
+        assertThat(counts(withData(written, deep, null, 6, 6), A)).containsExactly(2L, 1L);
 
         ZnodeTree cut = written.delete(deep, 7);
         assertThat(counts(cut, A)).containsExactly(1L, 1L);

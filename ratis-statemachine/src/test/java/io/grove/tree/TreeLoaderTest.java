@@ -1,5 +1,6 @@
 package io.grove.tree;
 
+import static io.grove.testing.States.withData;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -56,7 +57,7 @@ class TreeLoaderTest {
             } else if (znode.children().isEmpty() && random.nextBoolean()) {
                 tree = tree.delete(path, zxid);
             } else {
-                tree = tree.setData(path, data, zxid, 10L * zxid);
+                tree = withData(tree, path, data, zxid, 10L * zxid);
                 tree = random.nextBoolean() ? tree.setAcl(path, Acl.WORLD_READ) : tree;
             }
         }

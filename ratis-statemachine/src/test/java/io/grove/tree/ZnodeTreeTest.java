@@ -1,5 +1,6 @@
 package io.grove.tree;
 
+import static io.grove.testing.States.withData;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -66,7 +67,7 @@ class ZnodeTreeTest {
     void writingDataTouchesOnlyTheZnode() {
         ZnodeTree before =
                 ZnodeTree.initial().create(A, persistent("", 5, 500), 5).create(A_B, persistent("", 6, 600), 6);
-        ZnodeTree tree = before.setData(A_B, bytes("12"), 7, 700).setData(A_B, null, 8, 800);
+        ZnodeTree tree = withData(withData(before, A_B, bytes("12"), 7, 700), A_B, null, 8, 800);
 
         assertThat(stat(tree, A_B))
                 .isEqualTo(new Stat(6, 8, 6, 600, 800, 2, 0, 0, SessionId.NONE, 0, 0, NodeKind.PERSISTENT, 0));
@@ -77,7 +78,7 @@ class ZnodeTreeTest {
 
     @Test
     void rootCanBeWritten() {
-        ZnodeTree tree = ZnodeTree.initial().setData(ZnodePath.ROOT, bytes("r"), 1, 10);
+        ZnodeTree tree = withData(ZnodeTree.initial(), ZnodePath.ROOT, bytes("r"), 1, 10);
 
         assertThat(tree.root().data()).isEqualTo(bytes("r"));
         assertThat(tree.root().version()).isEqualTo(1);
@@ -93,7 +94,7 @@ class ZnodeTreeTest {
                 .hasMessageContaining("PARENT_EXISTS");
         assertThatThrownBy(() -> tree.delete(A, 3)).hasMessageContaining("PARENT_EXISTS");
         assertThatThrownBy(() -> tree.delete(ZnodePath.ROOT, 3)).hasMessageContaining("PARENT_EXISTS");
-        assertThatThrownBy(() -> tree.setData(new ZnodePath("/x"), null, 3, 1)).hasMessageContaining("PARENT_EXISTS");
+        assertThatThrownBy(() -> tree.setAcl(new ZnodePath("/x"), Acl.OPEN)).hasMessageContaining("PARENT_EXISTS");
         assertThatThrownBy(() -> Znode.created(NodeKind.EPHEMERAL, SessionId.NONE, 0, Acl.OPEN, null, 1, 1))
                 .hasMessageContaining("EPHEMERAL_HAS_LIVE_OWNER");
     }
@@ -120,10 +121,8 @@ class ZnodeTreeTest {
         }
         ZnodePath deep = new ZnodePath(text.toString());
         ZnodePath deeper = deep.child("e");
-        ZnodeTree tree = loader.finish()
-                .create(deeper, persistent("x", 2, 2), 2)
-                .setData(deeper, bytes("yy"), 3, 3)
-                .delete(deeper, 4);
+        ZnodeTree created = loader.finish().create(deeper, persistent("x", 2, 2), 2);
+        ZnodeTree tree = withData(created, deeper, bytes("yy"), 3, 3).delete(deeper, 4);
 
         assertThat(tree.find(deep).pzxid()).isEqualTo(4);
         assertThat(tree.znodeCount()).isEqualTo(depth + 1);

@@ -1,5 +1,6 @@
 package io.grove.server.digest;
 
+import static io.grove.testing.States.withData;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -102,7 +103,7 @@ class DivergenceTest {
         long mzxid = good.tree().find(PATH).mzxid();
         long mtimeMs = good.tree().find(PATH).stat().mtimeMs();
         MachineState bad = MachineState.restored(
-                good.tree().setData(PATH, "999".getBytes(StandardCharsets.UTF_8), mzxid, mtimeMs),
+                withData(good.tree(), PATH, "999".getBytes(StandardCharsets.UTF_8), mzxid, mtimeMs),
                 good.sessions(),
                 good.quotas(),
                 good.zxid(),

@@ -1,5 +1,6 @@
 package io.grove.server.watch;
 
+import static io.grove.testing.States.withData;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.access.AccessEdit;
@@ -42,7 +43,7 @@ class CatchUpTest {
     }
 
     private void set(String path) {
-        tree = tree.setData(new ZnodePath(path), null, ++zxid, 0);
+        tree = withData(tree, new ZnodePath(path), null, ++zxid, 0);
     }
 
     private List<String> missed(String path, WatchMode mode, long seenZxid) {
