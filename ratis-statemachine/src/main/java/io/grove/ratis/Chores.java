@@ -7,6 +7,7 @@ import io.grove.ratis.inside.CaughtUpMarks;
 import io.grove.ratis.transport.Admissions;
 import io.grove.ratis.transport.Candidacy;
 import io.grove.ratis.transport.Majority;
+import io.grove.thread.Daemons;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -81,9 +82,9 @@ final class Chores implements AutoCloseable {
                         .membershipSeen()
                         .accept(membership.current(), membership.admissions().getOrDefault(settings.self(), 0L)),
                 () -> member.snapshots().tick(division.getInfo().getLastAppliedIndex(), machine.state()));
-        chores = Timers.named("grove-raft-chores-" + settings.self());
-        checks = Timers.named("grove-raft-checks-" + settings.self());
-        lockProbe = Timers.named("grove-raft-lock-" + settings.self());
+        chores = Daemons.timer("grove-raft-chores-" + settings.self());
+        checks = Daemons.timer("grove-raft-checks-" + settings.self());
+        lockProbe = Daemons.timer("grove-raft-lock-" + settings.self());
     }
 
     /** Does what cannot wait for the first round after Ratis has started. */
@@ -155,6 +156,7 @@ final class Chores implements AutoCloseable {
         chores.shutdownNow();
         checks.shutdownNow();
         lockProbe.shutdownNow();
+        Daemons.stop(chores);
         disk.close();
         gauges.close();
     }

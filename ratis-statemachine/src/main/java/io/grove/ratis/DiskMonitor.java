@@ -2,6 +2,7 @@ package io.grove.ratis;
 
 import io.grove.ratis.folder.MemberMemory;
 import io.grove.ratis.folder.RatisSettings;
+import io.grove.thread.Daemons;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Path;
@@ -25,7 +26,6 @@ final class DiskMonitor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("io.grove.ratis.DiskWatch");
     private static final long PROBE_MS_MAX = 1_000;
     private static final long LOOK_MS_MAX = 500;
-    private static final long CLOSE_MS = 2_000;
 
     private final RatisSettings.Disk settings;
     private final Path folder;
@@ -75,8 +75,8 @@ final class DiskMonitor implements AutoCloseable {
         this.member = member;
         this.failStop = failStop;
         this.probe = new DiskProbe(settings, folder, member, space, failStop);
-        this.prober = Timers.named("grove-disk-probe");
-        this.checker = Timers.named("grove-disk-watch");
+        this.prober = Daemons.timer("grove-disk-probe");
+        this.checker = Daemons.timer("grove-disk-watch");
         this.checkMs = Math.min(LOOK_MS_MAX, settings.stallMaxMs() / 4);
     }
 
@@ -129,9 +129,7 @@ final class DiskMonitor implements AutoCloseable {
             LOG.warn("event=disk_stalled folder={} for_ms={} leads={}", folder, forMs, leads);
             if (leads) {
                 // This may wait for a lock whose owner waits for the disk.
-                Thread thread = new Thread(member::handOver, "grove-disk-hand-over");
-                thread.setDaemon(true);
-                thread.start();
+                Daemons.create("grove-disk-hand-over", member::handOver).start();
             }
         } else if (leads && forMs >= 2 * settings.stallMaxMs()) {
             failStop.stop(
@@ -162,13 +160,8 @@ final class DiskMonitor implements AutoCloseable {
         if (isStarted) {
             prober.execute(probe::run);
         }
-        prober.shutdown();
-        try {
-            if (!prober.awaitTermination(CLOSE_MS, TimeUnit.MILLISECONDS)) {
-                LOG.warn("event=disk_stalled_at_close folder={}", folder);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        if (!Daemons.stop(prober)) {
+            LOG.warn("event=disk_stalled_at_close folder={}", folder);
         }
     }
 }

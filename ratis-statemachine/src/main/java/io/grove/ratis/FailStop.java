@@ -1,5 +1,6 @@
 package io.grove.ratis;
 
+import io.grove.thread.Daemons;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +31,7 @@ final class FailStop {
         String message = cause == null ? reason : reason + ": " + cause;
         LOG.error("event=fail_stop reason=\"{}\"", message);
         LOG.debug("event=fail_stop_cause", cause);
-        Thread thread = new Thread(() -> hook.accept(message), "grove-fail-stop");
-        thread.setDaemon(true);
+        Thread thread = Daemons.create("grove-fail-stop", () -> hook.accept(message));
         hookThread = thread;
         try {
             thread.start();
@@ -45,12 +45,8 @@ final class FailStop {
     void stopQuietly(String reason) {
         stop(reason, null);
         Thread thread = hookThread;
-        try {
-            if (thread != null) {
-                thread.join(HOOK_MS);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        if (thread != null) {
+            Daemons.join(thread, HOOK_MS);
         }
     }
 

@@ -9,6 +9,7 @@ import io.grove.ratis.folder.HistoryFiles.Base;
 import io.grove.ratis.folder.HistoryFolder;
 import io.grove.ratis.folder.HistoryWalk;
 import io.grove.ratis.folder.RatisSettings;
+import io.grove.thread.Daemons;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +30,7 @@ final class HistoryKeeper implements KeptHistory, AutoCloseable {
     private final RatisStateMachine machine;
     private final HistoryFolder folder;
     private final Retention retention;
-    private final ScheduledExecutorService thread = Timers.named("grove-history");
+    private final ScheduledExecutorService thread = Daemons.timer("grove-history");
     private volatile @Nullable Reach reach;
 
     /** The time of the ensemble's first command; 0 while unknown. For the thread of the keeper. */
@@ -114,6 +115,6 @@ final class HistoryKeeper implements KeptHistory, AutoCloseable {
     @Override
     public void close() {
         // An interrupt would close a file that Ratis reads for this thread.
-        thread.shutdown();
+        Daemons.stop(thread);
     }
 }

@@ -3,11 +3,11 @@ package io.grove.ratis;
 import io.grove.replication.Leadership;
 import io.grove.replication.LeadershipListener;
 import io.grove.replication.MemberId;
+import io.grove.thread.Daemons;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.jspecify.annotations.Nullable;
@@ -32,11 +32,7 @@ final class LeadershipMonitor implements AutoCloseable {
     LeadershipMonitor(RaftPeerId self, LeadershipListener listener) {
         this.self = self;
         this.listener = listener;
-        this.thread = Executors.newSingleThreadExecutor(work -> {
-            Thread made = new Thread(work, "grove-leadership-" + self);
-            made.setDaemon(true);
-            return made;
-        });
+        this.thread = Executors.newSingleThreadExecutor(work -> Daemons.create("grove-leadership-" + self, work));
     }
 
     Leadership current() {
@@ -113,13 +109,8 @@ final class LeadershipMonitor implements AutoCloseable {
         } catch (RejectedExecutionException e) {
             LOG.debug("event=leadership_closed_before");
         }
-        thread.shutdown();
-        try {
-            if (!thread.awaitTermination(2, TimeUnit.SECONDS)) {
-                LOG.warn("event=leadership_listener_stuck");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        if (!Daemons.stop(thread)) {
+            LOG.warn("event=leadership_listener_stuck");
         }
     }
 }

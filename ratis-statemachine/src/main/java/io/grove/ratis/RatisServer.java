@@ -8,6 +8,7 @@ import io.grove.ratis.inside.DirectWrites;
 import io.grove.ratis.inside.LogWriterEnd;
 import io.grove.ratis.transport.TransportSettings;
 import io.grove.replication.Membership;
+import io.grove.thread.Daemons;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.util.List;
@@ -110,29 +111,23 @@ final class RatisServer implements AutoCloseable {
     /** Ratis waits up to a day for its threads, and one of them may be what has failed. */
     @Override
     public void close() {
-        Thread closing = new Thread(
-                () -> {
-                    try {
-                        server.close();
-                        // This returns immediately if the server is already closing after a failure.
-                        server.getServerRpc().close();
-                    } catch (IOException | RuntimeException e) {
-                        LOG.warn("event=ratis_close_failed reason=\"{}\"", e.toString());
-                    }
-                },
-                "grove-raft-close-" + self);
-        closing.setDaemon(true);
-        closing.start();
-        try {
-            LogWriterEnd writer = new LogWriterEnd(division);
-            Timestamp begun = Timestamp.currentTime();
-            boolean isHastened = false;
-            while (closing.isAlive() && begun.elapsedTimeMs() < CLOSE_MS) {
-                closing.join(CLOSE_STEP_MS);
-                isHastened = isHastened || writer.hasten();
+        Thread closing = Daemons.create("grove-raft-close-" + self, () -> {
+            try {
+                server.close();
+                // This returns immediately if the server is already closing after a failure.
+                server.getServerRpc().close();
+            } catch (IOException | RuntimeException e) {
+                LOG.warn("event=ratis_close_failed reason=\"{}\"", e.toString());
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        });
+        closing.start();
+        LogWriterEnd writer = new LogWriterEnd(division);
+        Timestamp begun = Timestamp.currentTime();
+        boolean isHastened = false;
+        while (!Daemons.join(closing, CLOSE_STEP_MS)
+                && begun.elapsedTimeMs() < CLOSE_MS
+                && !Thread.currentThread().isInterrupted()) {
+            isHastened = isHastened || writer.hasten();
         }
         if (closing.isAlive()) {
             LOG.warn("event=ratis_close_abandoned after_ms={}", CLOSE_MS);

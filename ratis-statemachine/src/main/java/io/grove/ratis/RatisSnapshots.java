@@ -7,9 +7,12 @@ import io.grove.ratis.folder.RatisSettings;
 import io.grove.ratis.folder.Restore;
 import io.grove.ratis.folder.SnapshotFiles;
 import io.grove.ratis.transport.SnapshotSource;
+import io.grove.thread.Daemons;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
@@ -46,6 +49,8 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
     private final LogPurge purge;
     private final HistoryFolder history;
     private final AtomicLong failures = new AtomicLong();
+    private final ExecutorService writer =
+            Executors.newSingleThreadExecutor(work -> Daemons.create("grove-snapshot-writer", work));
 
     private volatile @Nullable SnapshotInfo damaged;
     private volatile Supplier<CompletableFuture<?>> ratisSnapshot =
@@ -299,9 +304,7 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
 
     private void startWriter(Job mine, TermIndex at, MachineState state) {
         CompletableFuture<Void> ended = new CompletableFuture<>();
-        Thread writer = new Thread(() -> write(mine, at, state, ended), "grove-snapshot-writer");
-        writer.setDaemon(true);
-        writer.start();
+        writer.execute(() -> write(mine, at, state, ended));
         writing = ended;
     }
 
@@ -350,11 +353,12 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
             failures.incrementAndGet();
             LOG.error("event=snapshot_failed reason=\"{}\"", cause.toString());
         }
-        // The call may have failed while the writer is still writing; the next one may write the same file.
+        // The call may have failed while the writer is still writing, which would delay the next snapshot.
         mine.isCancelled = true;
     }
 
-    private void abandon(IOException cause) {
+    /** Cancels the snapshot in progress. */
+    void abandon(IOException cause) {
         Job mine;
         synchronized (this) {
             mine = job;
@@ -381,9 +385,9 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
         store.removeOld();
     }
 
-    /** Abandons the snapshot in progress. */
+    /** Waits for the writer. Ratis must be closed first, because it may start another snapshot. */
     @Override
     public void close() {
-        abandon(new IOException("closing"));
+        Daemons.stop(writer);
     }
 }

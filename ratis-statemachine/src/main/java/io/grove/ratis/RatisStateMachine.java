@@ -160,7 +160,6 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
     }
 
     private void restore(TermIndex at, MachineState restored) {
-
         position = new Position(at.getIndex(), restored);
         setLastAppliedTermIndex(at);
         listener.restored(restored);

@@ -241,8 +241,9 @@ final class RunningLog implements LocalLog {
     public void close() {
         history.close();
         chores.close();
-        snapshots.close();
+        snapshots.abandon(new IOException("closing"));
         server.close();
+        snapshots.close();
         if (gauges != null) {
             gauges.close();
         }

@@ -1,6 +1,7 @@
 package io.grove.server;
 
 import io.grove.server.config.GroveConfig;
+import io.grove.thread.Daemons;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -32,8 +33,7 @@ final class EarlyPorts implements AutoCloseable {
             try {
                 if (address.getPort() != 0 && !port.awaitsMove(config)) {
                     ServerSocket socket = Port.listen(address);
-                    Thread thread = new Thread(() -> turnAway(socket), "grove-early-port");
-                    thread.setDaemon(true);
+                    Thread thread = Daemons.create("grove-early-port", () -> turnAway(socket));
                     thread.start();
                     ports.held.put(port, new Held(socket, thread));
                 }

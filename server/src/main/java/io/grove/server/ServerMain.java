@@ -8,6 +8,7 @@ import io.grove.server.config.ConfigLoader;
 import io.grove.server.config.LogFormat;
 import io.grove.server.config.Settings;
 import io.grove.server.heap.HeapSizing;
+import io.grove.thread.Daemons;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
@@ -102,15 +103,9 @@ public final class ServerMain {
         } catch (RuntimeException | Error defect) {
             log(Thread.currentThread(), defect);
         }
-        Thread closing = new Thread(server::close, "grove-close");
-        closing.setDaemon(true);
+        Thread closing = Daemons.create("grove-close", server::close);
         closing.start();
-        try {
-            closing.join(STOP_MS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        if (closing.isAlive()) {
+        if (!Daemons.join(closing, STOP_MS)) {
             LOG.warn("event=stop_cut_short after_ms={}", STOP_MS);
         }
         Runtime.getRuntime().halt(EXIT_OK);

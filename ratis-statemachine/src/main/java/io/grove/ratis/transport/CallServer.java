@@ -1,6 +1,7 @@
 package io.grove.ratis.transport;
 
 import io.grove.replication.MemberStreams;
+import io.grove.thread.Daemons;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.util.Timestamp;
@@ -38,6 +40,7 @@ final class CallServer {
     private final TransportSettings settings;
     private final Entrance entrance;
     private final Handshake handshake;
+    private final Semaphore handling = new Semaphore(Integer.MAX_VALUE);
 
     /** Those of strangers so far, with the time when each was opened. They push out no member. */
     private final Map<Closeable, Timestamp> entering = new ConcurrentHashMap<>();
@@ -76,13 +79,7 @@ final class CallServer {
             throw e;
         }
         listener = channel;
-        thread("grove-raft-accept", () -> accept(channel));
-    }
-
-    private static void thread(String name, Runnable work) {
-        Thread thread = new Thread(work, name);
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.create("grove-raft-accept", () -> accept(channel)).start();
     }
 
     synchronized InetSocketAddress address() {
@@ -119,7 +116,7 @@ final class CallServer {
         }
         entering.put(connection, Timestamp.currentTime());
         try {
-            thread("grove-raft-in", () -> serve(connection));
+            Daemons.create("grove-raft-in", () -> serve(connection)).start();
         } catch (OutOfMemoryError noThread) {
             LOG.warn("event=connection_refused reason=\"{}\"", noThread.getMessage());
             entering.remove(connection);
@@ -216,7 +213,7 @@ final class CallServer {
 
     private void receive(Frame request) {
         try {
-            CompletableFuture<?> unused = answers.answer(request);
+            CompletableFuture<?> unused = handle(request);
         } catch (IOException | RuntimeException e) {
             // The next heartbeat repeats it.
             LOG.debug("event=peer_request_unreadable reason=\"{}\"", e.toString());
@@ -226,10 +223,28 @@ final class CallServer {
     private void answer(Frame request, Link link) {
         try {
             CompletableFuture<?> unused =
-                    answers.answer(request).whenComplete((answer, failure) -> send(answer, failure, link));
+                    handle(request).whenComplete((answer, failure) -> send(answer, failure, link));
         } catch (IOException | RuntimeException e) {
             send(null, e, link);
         }
+    }
+
+    private CompletableFuture<? extends MessageLite> handle(Frame request) throws IOException {
+        handling.acquireUninterruptibly();
+        try {
+            if (isClosed) {
+                throw new IOException("this member has stopped");
+            }
+            return answers.answer(request);
+        } finally {
+            handling.release();
+        }
+    }
+
+    /** After {@link #close}, waits for the running requests, which may still write to the data directory. */
+    void awaitRequests() {
+        handling.acquireUninterruptibly(Integer.MAX_VALUE);
+        handling.release(Integer.MAX_VALUE);
     }
 
     private static void send(@Nullable MessageLite answer, @Nullable Throwable failure, Link link) {

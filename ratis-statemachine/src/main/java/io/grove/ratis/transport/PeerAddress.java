@@ -2,6 +2,7 @@ package io.grove.ratis.transport;
 
 import io.grove.replication.HostPort;
 import io.grove.replication.PeerRoute;
+import io.grove.thread.Daemons;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
@@ -72,9 +73,7 @@ final class PeerAddress {
         if (PeerRoute.isIpAddress(name.host())) {
             resolve(found);
         } else {
-            Thread thread = new Thread(() -> resolve(found), "grove-raft-name");
-            thread.setDaemon(true);
-            thread.start();
+            Daemons.create("grove-raft-name", () -> resolve(found)).start();
         }
         lookUp = found;
         return found;

@@ -5,6 +5,7 @@ import io.grove.replication.Member;
 import io.grove.replication.MemberId;
 import io.grove.replication.Membership;
 import io.grove.replication.PeerRoute;
+import io.grove.thread.Daemons;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -12,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -33,11 +33,7 @@ final class PeerAddresses {
     private final Map<RaftPeerId, RaftPeer> told = new ConcurrentHashMap<>();
 
     private final Map<String, List<PeerAddress>> byName = new ConcurrentHashMap<>();
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(work -> {
-        Thread thread = new Thread(work, "grove-raft-names");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService timer = Daemons.timer("grove-raft-names");
 
     /** With the member list, in which the addresses of the settings take precedence. */
     PeerAddresses(Supplier<Membership> list, PeerRoute route) {

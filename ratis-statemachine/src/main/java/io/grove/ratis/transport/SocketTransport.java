@@ -296,5 +296,6 @@ final class SocketTransport implements RaftServerRpc, MemberStreams {
         spares.close();
         addresses.close();
         connections.forEach((peer, open) -> open.forEach(connection -> disconnect(peer, connection)));
+        calls.awaitRequests();
     }
 }

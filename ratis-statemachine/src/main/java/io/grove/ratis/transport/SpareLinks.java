@@ -1,5 +1,6 @@
 package io.grove.ratis.transport;
 
+import io.grove.thread.Daemons;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.Map;
@@ -121,9 +122,7 @@ final class SpareLinks {
     }
 
     static void onNewThread(Runnable task) {
-        Thread thread = new Thread(task, "grove-raft-connect");
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.create("grove-raft-connect", task).start();
     }
 
     void close() {

@@ -1,5 +1,6 @@
 package io.grove.migration;
 
+import io.grove.thread.Daemons;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -81,9 +82,7 @@ final class ServerMonitor implements AutoCloseable {
     }
 
     void start() {
-        Thread thread = new Thread(this::run, "grove-watch-" + server.number());
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.create("grove-watch-" + server.number(), this::run).start();
     }
 
     Voters.Server server() {

@@ -199,6 +199,6 @@ public final class ScheduledBackups implements AutoCloseable {
 
     @Override
     public void close() {
-        writer.close();
+        writer.closeAndWait();
     }
 }

@@ -8,6 +8,7 @@ import io.grove.replication.Member;
 import io.grove.replication.MemberId;
 import io.grove.replication.Membership;
 import io.grove.replication.PeerRoute;
+import io.grove.thread.Daemons;
 import java.io.IOException;
 import java.net.Proxy;
 import java.net.Socket;
@@ -150,9 +151,8 @@ public final class DataDirectoryCheck {
     /** Whether a member accepts connections. */
     private CompletableFuture<Boolean> running(Member member) {
         CompletableFuture<Boolean> answer = new CompletableFuture<>();
-        Thread looking = new Thread(() -> answer.complete(accepts(member.raftAddress())), "grove-remembrance");
-        looking.setDaemon(true);
-        looking.start();
+        Daemons.create("grove-remembrance", () -> answer.complete(accepts(member.raftAddress())))
+                .start();
         return answer.completeOnTimeout(false, LOOK_MS, TimeUnit.MILLISECONDS);
     }
 

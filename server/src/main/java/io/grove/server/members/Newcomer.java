@@ -10,6 +10,7 @@ import io.grove.server.members.FirstStart.Answer;
 import io.grove.server.members.FirstStart.Step;
 import io.grove.server.request.RefusalReason;
 import io.grove.server.time.Ticker;
+import io.grove.thread.Daemons;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,7 +59,7 @@ public final class Newcomer implements AutoCloseable {
     private final Ticker ticker;
     private final Consumer<String> failed;
     private final WaitNotice notice;
-    private final Thread asking = new Thread(this::run, "grove-first-start");
+    private final Thread asking = Daemons.create("grove-first-start", this::run);
     private final CountDownLatch closed = new CountDownLatch(1);
     /** Completes when the caller of {@link #start} need not wait any longer. */
     private final CompletableFuture<Void> settled = new CompletableFuture<>();
@@ -111,7 +112,6 @@ public final class Newcomer implements AutoCloseable {
         this.ticker = ticker;
         this.failed = failed;
         this.notice = new WaitNotice(self.id());
-        asking.setDaemon(true);
     }
 
     /**
@@ -422,10 +422,6 @@ public final class Newcomer implements AutoCloseable {
     public void close() {
         closed.countDown();
         asking.interrupt();
-        try {
-            asking.join(CLOSE_MS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Daemons.join(asking, CLOSE_MS);
     }
 }

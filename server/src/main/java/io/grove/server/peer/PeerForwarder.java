@@ -19,6 +19,7 @@ import io.grove.server.write.PeerLink;
 import io.grove.server.write.ReadAnswer;
 import io.grove.server.write.ReadQuestion;
 import io.grove.server.write.UnverifiedHeartbeat;
+import io.grove.thread.Daemons;
 import io.grpc.Status;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -158,10 +159,8 @@ public final class PeerForwarder implements PeerLink, PeerStream.Listener, AutoC
     }
 
     private static boolean hasStarted(Runnable carrying) {
-        Thread thread = new Thread(carrying, "grove-peer-out");
-        thread.setDaemon(true);
         try {
-            thread.start();
+            Daemons.create("grove-peer-out", carrying).start();
             return true;
         } catch (OutOfMemoryError noThread) {
             return false;

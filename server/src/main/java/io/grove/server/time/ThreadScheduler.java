@@ -1,5 +1,6 @@
 package io.grove.server.time;
 
+import io.grove.thread.Daemons;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -12,11 +13,7 @@ public final class ThreadScheduler implements Scheduler, AutoCloseable {
 
     /** Starts the thread. */
     public ThreadScheduler(String threadName) {
-        executor = new ScheduledThreadPoolExecutor(1, task -> {
-            Thread thread = new Thread(task, threadName);
-            thread.setDaemon(true);
-            return thread;
-        });
+        executor = new ScheduledThreadPoolExecutor(1, task -> Daemons.create(threadName, task));
         executor.setRemoveOnCancelPolicy(true);
     }
 

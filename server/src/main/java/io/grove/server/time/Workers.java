@@ -1,5 +1,6 @@
 package io.grove.server.time;
 
+import io.grove.thread.Daemons;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -53,8 +54,7 @@ public final class Workers implements Executor, AutoCloseable {
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(),
                 task -> {
-                    Thread thread = new Thread(task, count == 1 ? name : name + "-" + made.incrementAndGet());
-                    thread.setDaemon(true);
+                    Thread thread = Daemons.create(count == 1 ? name : name + "-" + made.incrementAndGet(), task);
                     thread.setPriority(priority);
                     return thread;
                 },
@@ -76,5 +76,10 @@ public final class Workers implements Executor, AutoCloseable {
     @Override
     public void close() {
         pool.shutdown();
+    }
+
+    /** The same, and waits for the tasks within a time limit. */
+    public void closeAndWait() {
+        Daemons.stop(pool);
     }
 }

@@ -221,13 +221,9 @@ final class IssuerKeys implements AutoCloseable {
             }
         }
         boolean isWorthKeeping = !(issuer.source() instanceof FileKeys) && Math.abs(nowMs - keptAtMs) >= KEEP_AGAIN_MS;
-        if (isWorthKeeping && !isClosed() && kept.write(found, nowMs)) {
+        if (isWorthKeeping && kept.write(found, nowMs)) {
             keptAtMs = nowMs;
         }
-    }
-
-    private synchronized boolean isClosed() {
-        return phase == Phase.CLOSED;
     }
 
     private void finish(List<CompletableFuture<Fetch>> served, Fetch outcome) {
@@ -259,5 +255,6 @@ final class IssuerKeys implements AutoCloseable {
         }
         thread.close();
         left.forEach(waiter -> waiter.complete(Fetch.FAILED));
+        kept.close();
     }
 }

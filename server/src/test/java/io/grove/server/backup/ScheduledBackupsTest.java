@@ -7,6 +7,7 @@ import io.grove.machine.MachineState;
 import io.grove.server.config.ConfigLoader;
 import io.grove.server.sim.SimClock;
 import io.grove.server.sim.SimTime;
+import io.grove.testing.SlowStep;
 import io.grove.testing.States;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -141,7 +143,23 @@ class ScheduledBackupsTest {
         }
     }
 
+    @Test
+    void closeWaitsForARunningBackup() throws Exception {
+        SlowStep step = new SlowStep();
+        ScheduledBackups member = member("m1", () -> {
+            step.run();
+            return true;
+        });
+        member.start(clock);
+
+        step.assertAwaitedBy(member::close);
+    }
+
     private ScheduledBackups member(String id) throws Exception {
+        return member(id, () -> isCurrent);
+    }
+
+    private ScheduledBackups member(String id, BooleanSupplier isInContact) throws Exception {
         List<String> flags = List.of(
                 "--member=" + id,
                 "--members=m1=127.0.0.1:1:2:3,m2=127.0.0.1:4:5:6,m3=127.0.0.1:7:8:9",
@@ -152,7 +170,7 @@ class ScheduledBackupsTest {
         return new ScheduledBackups(
                 ConfigLoader.load(flags).config(),
                 clock,
-                new ScheduledBackups.Source(() -> state, () -> ensemble, () -> isCurrent, () -> leads));
+                new ScheduledBackups.Source(() -> state, () -> ensemble, isInContact, () -> leads));
     }
 
     private long count() throws IOException {

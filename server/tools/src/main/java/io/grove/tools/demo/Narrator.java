@@ -3,11 +3,11 @@ package io.grove.tools.demo;
 import static io.grove.ensemble.Deadline.seconds;
 
 import io.grove.ensemble.Deadline;
+import io.grove.thread.Daemons;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -26,11 +26,7 @@ final class Narrator implements AutoCloseable {
     private final int steps;
     private final Deadline began = Deadline.after(Duration.ZERO);
     private final List<Step> done = new ArrayList<>();
-    private final ScheduledExecutorService redrawer = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "progress");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService redrawer = Daemons.timer("progress");
     private Deadline stepBegan = began;
     private String title = "";
     private Supplier<String> figures = () -> "";

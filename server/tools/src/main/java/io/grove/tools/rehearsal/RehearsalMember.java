@@ -2,6 +2,7 @@ package io.grove.tools.rehearsal;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.grove.thread.Daemons;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -52,13 +53,7 @@ public final class RehearsalMember implements AutoCloseable {
     /** Begins to answer, in plain text or with TLS. */
     public RehearsalMember(ServerSocketFactory sockets) throws IOException {
         port = sockets.createServerSocket(0, 50, InetAddress.getLoopbackAddress());
-        start(this::accept);
-    }
-
-    private static void start(Runnable task) {
-        Thread thread = new Thread(task, "rehearsal");
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.create("rehearsal-accept", this::accept).start();
     }
 
     /** Its address. */
@@ -70,7 +65,7 @@ public final class RehearsalMember implements AutoCloseable {
         try {
             while (true) {
                 Socket client = port.accept();
-                start(() -> serve(client));
+                Daemons.create("rehearsal", () -> serve(client)).start();
             }
         } catch (IOException e) {
             // The rehearsal is over.

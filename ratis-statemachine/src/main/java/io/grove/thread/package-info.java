@@ -1,0 +1,5 @@
+/** A member's background threads. */
+@NullMarked
+package io.grove.thread;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,55 @@
+package io.grove.server.token;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grove.server.sim.SimTime;
+import io.grove.server.time.SystemTicker;
+import io.grove.testing.SlowStep;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The keys of an issuer in the data directory of a member that stops. */
+class IssuerKeysTest {
+    private static final KeySet KEYS = new KeySet("issuer", List.of());
+
+    @TempDir
+    private Path folder;
+
+    /** The file contains the origin, so a write calls {@code onWrite}. */
+    private record Source(Runnable onWrite) implements KeySource {
+        @Override
+        public String issuer() {
+            return KEYS.issuer();
+        }
+
+        @Override
+        public String origin() {
+            onWrite.run();
+            return "origin";
+        }
+
+        @Override
+        public KeySet open() {
+            return null;
+        }
+
+        @Override
+        public KeySet fetch() {
+            return KEYS;
+        }
+    }
+
+    @Test
+    void closeWaitsForAWrite() {
+        SlowStep step = new SlowStep();
+        Issuer issuer = new Issuer("corp", "grove", "sub", "groups", new Source(step));
+        IssuerKeys keys = new IssuerKeys(issuer, folder, 60_000, new SystemTicker(), new SimTime());
+        keys.start();
+
+        step.assertAwaitedBy(keys::close);
+
+        assertThat(folder.resolve(KeptKeys.FOLDER).resolve("corp.json")).isNotEmptyFile();
+    }
+}
