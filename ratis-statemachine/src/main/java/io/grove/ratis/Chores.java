@@ -156,7 +156,7 @@ final class Chores implements AutoCloseable {
         chores.shutdownNow();
         checks.shutdownNow();
         lockProbe.shutdownNow();
-        Daemons.stop(chores);
+        Daemons.stop("grove-raft-chores", chores);
         disk.close();
         gauges.close();
     }

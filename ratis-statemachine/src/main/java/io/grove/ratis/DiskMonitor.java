@@ -160,8 +160,6 @@ final class DiskMonitor implements AutoCloseable {
         if (isStarted) {
             prober.execute(probe::run);
         }
-        if (!Daemons.stop(prober)) {
-            LOG.warn("event=disk_stalled_at_close folder={}", folder);
-        }
+        Daemons.stop("grove-disk-probe", prober);
     }
 }

@@ -115,6 +115,6 @@ final class HistoryKeeper implements KeptHistory, AutoCloseable {
     @Override
     public void close() {
         // An interrupt would close a file that Ratis reads for this thread.
-        Daemons.stop(thread);
+        Daemons.stop("grove-history", thread);
     }
 }

@@ -109,8 +109,6 @@ final class LeadershipMonitor implements AutoCloseable {
         } catch (RejectedExecutionException e) {
             LOG.debug("event=leadership_closed_before");
         }
-        if (!Daemons.stop(thread)) {
-            LOG.warn("event=leadership_listener_stuck");
-        }
+        Daemons.stop("grove-leadership", thread);
     }
 }

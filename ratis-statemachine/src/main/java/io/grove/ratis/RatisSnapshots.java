@@ -385,9 +385,10 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
         store.removeOld();
     }
 
-    /** Waits for the writer. Ratis must be closed first, because it may start another snapshot. */
+    /** Cancels the writer and waits for it. Ratis must be closed first, because it may start another snapshot. */
     @Override
     public void close() {
-        Daemons.stop(writer);
+        abandon(new IOException("closing"));
+        Daemons.stop("grove-snapshot-writer", writer);
     }
 }

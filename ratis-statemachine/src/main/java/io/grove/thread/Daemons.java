@@ -4,9 +4,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Named threads that do not keep the process alive. */
 public final class Daemons {
+    private static final Logger LOG = LoggerFactory.getLogger(Daemons.class);
     private static final long STOP_MS = 2_000;
 
     private Daemons() {}
@@ -33,14 +36,15 @@ public final class Daemons {
         return !thread.isAlive();
     }
 
-    /** Shuts an executor down and waits for its tasks. Returns false if they take too long, as on a stalled disk. */
-    public static boolean stop(ExecutorService executor) {
+    /** Shuts an executor down and waits for its tasks, within a time limit because the disk may have stalled. */
+    public static void stop(String name, ExecutorService executor) {
         executor.shutdown();
         try {
-            return executor.awaitTermination(STOP_MS, TimeUnit.MILLISECONDS);
+            if (!executor.awaitTermination(STOP_MS, TimeUnit.MILLISECONDS)) {
+                LOG.warn("event=thread_not_stopped thread={} after_ms={}", name, STOP_MS);
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return false;
         }
     }
 }

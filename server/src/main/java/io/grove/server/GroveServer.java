@@ -236,7 +236,7 @@ public final class GroveServer implements AutoCloseable {
         replication.membership().linger();
     }
 
-    /** Stops the member, within a few seconds. May be called repeatedly. */
+    /** Stops the member, within a few seconds unless its disk stalls. May be called repeatedly. */
     @Override
     public synchronized void close() {
         if (isStopped) {

@@ -138,7 +138,7 @@ final class Observation implements AutoCloseable {
             spans.close();
         }
         audit.close();
-        auditWriter.close();
+        auditWriter.closeAndWait();
         auditSearches.close();
     }
 

@@ -25,7 +25,7 @@ public final class ServerMain {
     /** The member was removed from the ensemble. Starting it again with the same data does not help. */
     public static final int EXIT_REMOVED = 6;
 
-    /** Longer than all time limits of the stop together, shorter than the time after which orchestrators kill. */
+    /** Longer than a stop takes unless the disk stalls, shorter than the time after which orchestrators kill. */
     private static final long STOP_MS = 20_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerMain.class);

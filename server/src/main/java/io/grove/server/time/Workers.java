@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
 public final class Workers implements Executor, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Workers.class);
 
+    private final String name;
     private final ThreadPoolExecutor pool;
     private final Consumer<Throwable> defects;
 
@@ -45,6 +46,7 @@ public final class Workers implements Executor, AutoCloseable {
 
     @SuppressWarnings("ThreadPriorityCheck") // Nothing is only right with these priorities: they save others time.
     private Workers(String name, int count, int priority, Consumer<Throwable> defects) {
+        this.name = name;
         this.defects = defects;
         AtomicInteger made = new AtomicInteger();
         pool = new ThreadPoolExecutor(
@@ -80,6 +82,6 @@ public final class Workers implements Executor, AutoCloseable {
 
     /** The same, and waits for the tasks within a time limit. */
     public void closeAndWait() {
-        Daemons.stop(pool);
+        Daemons.stop(name, pool);
     }
 }

@@ -221,9 +221,13 @@ final class IssuerKeys implements AutoCloseable {
             }
         }
         boolean isWorthKeeping = !(issuer.source() instanceof FileKeys) && Math.abs(nowMs - keptAtMs) >= KEEP_AGAIN_MS;
-        if (isWorthKeeping && kept.write(found, nowMs)) {
+        if (isWorthKeeping && !isClosed() && kept.write(found, nowMs)) {
             keptAtMs = nowMs;
         }
+    }
+
+    private synchronized boolean isClosed() {
+        return phase == Phase.CLOSED;
     }
 
     private void finish(List<CompletableFuture<Fetch>> served, Fetch outcome) {
@@ -253,8 +257,7 @@ final class IssuerKeys implements AutoCloseable {
             timer.cancel();
             left = List.copyOf(waiters);
         }
-        thread.close();
         left.forEach(waiter -> waiter.complete(Fetch.FAILED));
-        kept.close();
+        thread.closeAndWait();
     }
 }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The last good keys of one issuer in the data folder, for a start during its outage. */
+/** The last good keys of one issuer in the data folder, for a start during its outage. One thread at a time uses it. */
 final class KeptKeys {
     /** The folder within the data folder. */
     static final String FOLDER = "issuers";
@@ -24,7 +24,6 @@ final class KeptKeys {
     private final Path folder;
     private final Path file;
     private boolean isFailing;
-    private boolean isClosed;
 
     /** Keys, and when they were fetched, in milliseconds since 1970. */
     record Kept(KeySet keys, long fetchedAtMs) {}
@@ -58,10 +57,7 @@ final class KeptKeys {
     }
 
     /** Replaces them, and returns whether that succeeded. */
-    synchronized boolean write(KeySet keys, long fetchedAtMs) {
-        if (isClosed) {
-            return false;
-        }
+    boolean write(KeySet keys, long fetchedAtMs) {
         String json = JSONObjectUtils.toJSONString(
                 Map.of("origin", origin(), "fetchedAtMs", fetchedAtMs, "issuer", keys.issuer(), "keys", keys.json()));
         try {
@@ -75,10 +71,5 @@ final class KeptKeys {
             isFailing = true;
         }
         return !isFailing;
-    }
-
-    /** Waits for a running write, and rejects later ones. */
-    synchronized void close() {
-        isClosed = true;
     }
 }

@@ -144,11 +144,11 @@ class ScheduledBackupsTest {
     }
 
     @Test
-    void closeWaitsForARunningBackup() throws Exception {
+    void closeWaitsForTheWriterThread() throws Exception {
         SlowStep step = new SlowStep();
         ScheduledBackups member = member("m1", () -> {
             step.run();
-            return true;
+            return false;
         });
         member.start(clock);
 

@@ -1,10 +1,10 @@
 package io.grove.server.token;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.grove.server.sim.SimTime;
 import io.grove.server.time.SystemTicker;
 import io.grove.testing.SlowStep;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -42,14 +42,14 @@ class IssuerKeysTest {
     }
 
     @Test
-    void closeWaitsForAWrite() {
+    void closeWaitsForAWrite() throws IOException {
+        // The write fails after the delay, so that the test does not depend on the speed of the disk.
+        Files.createFile(folder.resolve(KeptKeys.FOLDER));
         SlowStep step = new SlowStep();
         Issuer issuer = new Issuer("corp", "grove", "sub", "groups", new Source(step));
         IssuerKeys keys = new IssuerKeys(issuer, folder, 60_000, new SystemTicker(), new SimTime());
         keys.start();
 
         step.assertAwaitedBy(keys::close);
-
-        assertThat(folder.resolve(KeptKeys.FOLDER).resolve("corp.json")).isNotEmptyFile();
     }
 }
