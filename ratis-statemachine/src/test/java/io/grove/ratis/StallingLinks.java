@@ -86,7 +86,7 @@ final class StallingLinks implements AutoCloseable {
         return () -> waiting.forEach(CountDownLatch::countDown);
     }
 
-    /** Resets the next connection of this traffic that carries more than this number of bytes; the result completes then. */
+    /** Resets the next connection of this traffic that carries more than so many bytes, and completes the result. */
     CompletableFuture<Void> resetAfter(Traffic traffic, long bytes) {
         Reset next = new Reset(traffic, bytes, new CompletableFuture<>());
         reset = next;
