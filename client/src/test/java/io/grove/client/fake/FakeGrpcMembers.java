@@ -55,6 +55,7 @@ public final class FakeGrpcMembers implements AutoCloseable {
     private final List<SessionCredential> keptAlive = new CopyOnWriteArrayList<>();
 
     private final AtomicInteger connections = new AtomicInteger();
+    private volatile boolean answersStatus = true;
 
     /** Starts this number of members on free ports, with plain text. */
     public FakeGrpcMembers(FakeEnsemble ensemble, int count) {
@@ -106,6 +107,11 @@ public final class FakeGrpcMembers implements AutoCloseable {
     /** The sessions that calls of {@code KeepAlive} have named so far. */
     public List<SessionCredential> keptAlive() {
         return List.copyOf(keptAlive);
+    }
+
+    /** Leaves all later status requests unanswered, as a slow member would. */
+    public void ignoreStatusRequests() {
+        answersStatus = false;
     }
 
     /** The number of connections that the members have accepted so far. */
@@ -268,8 +274,10 @@ public final class FakeGrpcMembers implements AutoCloseable {
 
         @Override
         public void getStatus(GetStatusRequest request, StreamObserver<GetStatusResponse> out) {
-            out.onNext(ensemble.status(id, members));
-            out.onCompleted();
+            if (answersStatus) {
+                out.onNext(ensemble.status(id, members));
+                out.onCompleted();
+            }
         }
     }
 }

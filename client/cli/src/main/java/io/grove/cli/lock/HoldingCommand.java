@@ -162,7 +162,7 @@ abstract class HoldingCommand extends ConnectedCommand {
         return quickSurvey().outage();
     }
 
-    /** The exit code when nothing is held: another client may hold it, or no majority can say so. */
+    /** The exit code when a wait ends unanswered: another client may hold it, or no majority can say so. */
     final int notHeld(SignalRelay signals, String why) {
         if (signals.stopped().isDone()) {
             return signals.exitCode();
@@ -172,6 +172,10 @@ abstract class HoldingCommand extends ConnectedCommand {
             output().failure("NO_LEADER", outage.get(), Optional.of(path));
             return GroveCli.NO_CONNECTION;
         }
+        return taken(why);
+    }
+
+    final int taken(String why) {
         output().failure("TAKEN", why, Optional.of(path));
         return TAKEN;
     }

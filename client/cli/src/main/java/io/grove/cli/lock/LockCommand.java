@@ -80,20 +80,28 @@ public final class LockCommand extends HoldingCommand {
     private OptionalInt hold(@Nullable Duration limit, SignalRelay signals) throws InterruptedException {
         try (GroveClient client = connect()) {
             Optional<Held> held;
+            boolean isAnswered = false;
             try {
-                held = acquire(lock(client).withName(name()), limit, signals);
+                DistributedLock lock = lock(client).withName(name());
+                if (isTry) {
+                    Optional<Optional<Held>> answer = await(lock.tryAcquireAsync(), limit, signals);
+                    isAnswered = answer.isPresent();
+                    held = answer.flatMap(outcome -> outcome);
+                } else {
+                    held = await(lock.acquireAsync(), limit, signals);
+                }
             } catch (GroveException e) {
                 if (e.reason() == Reason.SESSION_EXPIRED) {
                     return OptionalInt.empty();
                 }
                 if (isTry && isOfOtherKind(e)) {
-                    output().failure("TAKEN", String.valueOf(e.getMessage()), Optional.of(path()));
-                    return OptionalInt.of(TAKEN);
+                    return OptionalInt.of(taken(String.valueOf(e.getMessage())));
                 }
                 throw e;
             }
             if (held.isEmpty()) {
-                return OptionalInt.of(notHeld(signals, "the lock is held by another client"));
+                String why = "the lock is held by another client";
+                return OptionalInt.of(isAnswered ? taken(why) : notHeld(signals, why));
             }
             if (missesTurn(client)) {
                 return OptionalInt.empty();
@@ -111,12 +119,6 @@ public final class LockCommand extends HoldingCommand {
     /** Whether the path is in use as another kind of queue. Other bad arguments concern the contender's own znode. */
     private boolean isOfOtherKind(GroveException failure) {
         return failure.reason() == Reason.BAD_ARGUMENTS && failure.path().equals(Optional.of(path()));
-    }
-
-    private Optional<Held> acquire(DistributedLock lock, @Nullable Duration limit, SignalRelay signals) {
-        return isTry
-                ? await(lock.tryAcquireAsync(), limit, signals).flatMap(outcome -> outcome)
-                : await(lock.acquireAsync(), limit, signals);
     }
 
     /** The record comes before the start, so that a failure of the job or of this process causes no second run. */

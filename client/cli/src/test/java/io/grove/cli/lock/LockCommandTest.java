@@ -113,6 +113,18 @@ class LockCommandTest {
     }
 
     @Test
+    void aSlowStatusDoesNotOverruleTheAnswerThatTheLockIsTaken() throws Exception {
+        try (Held held = new DistributedLock(other, "/lock").acquire(SOON)) {
+            members.ignoreStatusRequests();
+
+            assertThat(run("lock", "/lock", "--try", "--", "true")).isEqualTo(76);
+            assertThat(run("lock", "/lock", "--once-within", "1m", "--", "true"))
+                    .isEqualTo(76);
+            assertThat(held.isCertain()).isTrue();
+        }
+    }
+
+    @Test
     void someMayShareTheLock() throws Exception {
         CompletableFuture<Integer> first = running(
                 "lock", "/lock", "--shared", "--", "sh", "-c", script("touch FILE; while [ -e FILE ]; do :; done"));
