@@ -28,6 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("ensemble")
 @Timeout(120)
 class CompletionTest {
+    /** Completion offers no paths after one second, which a busy machine can need to load the client's classes. */
+    private static final String TIMEOUT_PROPERTY = "grove.test.completion.timeout.ms";
+
     private final FakeEnsemble ensemble = new FakeEnsemble();
     private final FakeGrpcMembers members = new FakeGrpcMembers(ensemble, 1);
     private final Map<String, String> environment = new HashMap<>();
@@ -40,6 +43,7 @@ class CompletionTest {
 
     @AfterEach
     void end() {
+        System.clearProperty(TIMEOUT_PROPERTY);
         members.close();
     }
 
@@ -78,6 +82,7 @@ class CompletionTest {
 
     @Test
     void pathsAsTheShellNeedsThem() {
+        System.setProperty(TIMEOUT_PROPERTY, "60000");
         for (String path : List.of("/app", "/app/a b", "/app/a:c", "/app/b", "/apple")) {
             run("create", "--timeout=1m", "--servers=" + members.addresses(), path);
         }

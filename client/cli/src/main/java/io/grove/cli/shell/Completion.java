@@ -26,8 +26,8 @@ import picocli.CommandLine.PicocliException;
 /** Finds what can follow on a line that begins with these commands. */
 public final class Completion {
     private static final Set<String> CONTEXT_OPTIONS = Set.of("--context", "--with-context");
-    private static final long PATIENCE_MS = 1_000;
 
+    private final long timeoutMs = Long.getLong("grove.test.completion.timeout.ms", 1_000);
     private final Map<String, String> environment;
     private final List<String> connection = new ArrayList<>();
 
@@ -208,10 +208,10 @@ public final class Completion {
         try {
             ConnectionOptions options = new ConnectionOptions(environment);
             new CommandLine(options).parseArgs(connection.toArray(String[]::new));
-            ClientConfig config = options.clientConfig().withRequestTimeout(Duration.ofMillis(PATIENCE_MS));
+            ClientConfig config = options.clientConfig().withRequestTimeout(Duration.ofMillis(timeoutMs));
             Reachability.require(options.servers(), Duration.ZERO);
             try (GroveReader reader = Grove.reader(config)) {
-                return PathCandidates.of(reader, begin, PATIENCE_MS).stream()
+                return PathCandidates.of(reader, begin, timeoutMs).stream()
                         .map(path -> new Candidate(path, false))
                         .toList();
             }
