@@ -2,6 +2,9 @@
 #
 # They group by the labels `job` and `namespace`, so one Prometheus can watch several ensembles: give each its own job,
 # or its own namespace. The name of the job has to contain "grove": that is how members that answer no scrape are found.
+#
+# A member that is cut off or catching up reports old values of the replicated state, so alerts on that state ignore it.
+# If no member is in contact, all count: an election must not resolve an alert.
 groups:
   - name: grove
     rules:
@@ -59,7 +62,9 @@ groups:
           runbook_url: docs/operate/runbook.md#grovenosparemember
 
       - alert: GroveReplicasMismatch
-        expr: max by (job, namespace) (grove_replicas_mismatched) > 0
+        expr: >-
+          max by (job, namespace) (grove_replicas_mismatched unless on (job, namespace, instance)
+          (grove_member_in_contact == 0 and on (job, namespace) grove_member_in_contact == 1)) > 0
         for: 10m
         labels:
           severity: warning
@@ -146,7 +151,9 @@ groups:
 
       - alert: GroveTenantNearLimit
         expr: >-
-          max by (job, namespace, tenant, resource) (grove_tenant_use{resource!="requests"} / grove_tenant_limit) > 0.8
+          max by (job, namespace, tenant, resource) (grove_tenant_use{resource!="requests"} / grove_tenant_limit
+          unless on (job, namespace, instance)
+          (grove_member_in_contact == 0 and on (job, namespace) grove_member_in_contact == 1)) > 0.8
         for: 10m
         labels:
           severity: warning
@@ -215,7 +222,9 @@ groups:
           runbook_url: docs/operate/runbook.md#grovecontinuousbackuplags
 
       - alert: GroveSessionsNearLimit
-        expr: max by (job, namespace) (grove_sessions / grove_sessions_limit) > 0.9
+        expr: >-
+          max by (job, namespace) (grove_sessions / grove_sessions_limit unless on (job, namespace, instance)
+          (grove_member_in_contact == 0 and on (job, namespace) grove_member_in_contact == 1)) > 0.9
         for: 15m
         labels:
           severity: warning
@@ -225,7 +234,9 @@ groups:
           runbook_url: docs/operate/runbook.md#grovesessionsnearlimit
 
       - alert: GroveStateNearLimit
-        expr: max by (job, namespace) (grove_state_bytes / grove_state_limit_bytes) > 0.8
+        expr: >-
+          max by (job, namespace) (grove_state_bytes / grove_state_limit_bytes unless on (job, namespace, instance)
+          (grove_member_in_contact == 0 and on (job, namespace) grove_member_in_contact == 1)) > 0.8
         for: 5m
         labels:
           severity: warning

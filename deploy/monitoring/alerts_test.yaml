@@ -587,3 +587,41 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 18m
         exp_samples: []
+  # m1 is cut off, and keeps its old values. m2 loses contact after 20 minutes, and m1 regains it after 40.
+  - name: "Alerts on replicated state ignore a stale member while another is in contact"
+    interval: 1m
+    input_series:
+      - series: 'grove_member_in_contact{job="grove", instance="m1"}'
+        values: '0x40 1x4'
+      - series: 'grove_member_in_contact{job="grove", instance="m2"}'
+        values: '1x20 0x24'
+      - series: 'grove_replicas_mismatched{job="grove", instance="m1"}'
+        values: '2x45'
+      - series: 'grove_sessions{job="grove", instance="m1"}'
+        values: '91x45'
+      - series: 'grove_sessions_limit{job="grove", instance="m1"}'
+        values: '100x45'
+      - series: 'grove_state_bytes{job="grove", instance="m1"}'
+        values: '81x45'
+      - series: 'grove_state_limit_bytes{job="grove", instance="m1"}'
+        values: '100x45'
+      - series: 'grove_tenant_use{job="grove", instance="m1", tenant="a", resource="bytes"}'
+        values: '81x45'
+      - series: 'grove_tenant_limit{job="grove", instance="m1", tenant="a", resource="bytes"}'
+        values: '100x45'
+      - series: 'grove_member_in_contact{job="grove", namespace="other", instance="m1"}'
+        values: '1x45'
+    promql_expr_test:
+      - expr: count(ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples: []
+      - expr: count(ALERTS{alertstate="firing"})
+        eval_time: 40m
+        exp_samples:
+          - labels: '{}'
+            value: 4
+      - expr: count(ALERTS{alertstate="firing"})
+        eval_time: 45m
+        exp_samples:
+          - labels: '{}'
+            value: 4
