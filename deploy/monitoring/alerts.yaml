@@ -3,7 +3,7 @@
 # They group by the labels `job` and `namespace`, so one Prometheus can watch several ensembles: give each its own job,
 # or its own namespace. The name of the job has to contain "grove": that is how members that answer no scrape are found.
 #
-# A member that is cut off or catching up reports old values of the replicated state, so alerts on that state ignore it.
+# A member that is cut off or catching up reports stale usage and membership, so alerts on those values ignore it.
 # If no member is in contact, all count: an election must not resolve an alert.
 groups:
   - name: grove
@@ -50,9 +50,7 @@ groups:
           runbook_url: docs/operate/runbook.md#grovememberdown
 
       - alert: GroveNoSpareMember
-        expr: >-
-          max by (job, namespace) (grove_voters_spare) <= 0
-          and on (job, namespace) max by (job, namespace) (grove_voters) > 1
+        expr: max by (job, namespace) (grove_voters_spare and grove_voters > 1) <= 0
         for: 5m
         labels:
           severity: critical
@@ -150,9 +148,10 @@ groups:
           runbook_url: docs/operate/runbook.md#groveoverloaded
 
       - alert: GroveTenantNearLimit
+        # Each member counts its own watches, so that value is never stale.
         expr: >-
-          max by (job, namespace, tenant, resource) (grove_tenant_use{resource!="requests"} / grove_tenant_limit
-          unless on (job, namespace, instance)
+          max by (job, namespace, tenant, resource) (grove_tenant_use{resource="watches"} / grove_tenant_limit
+          or grove_tenant_use{resource!="requests"} / grove_tenant_limit unless on (job, namespace, instance)
           (grove_member_in_contact == 0 and on (job, namespace) grove_member_in_contact == 1)) > 0.8
         for: 10m
         labels:

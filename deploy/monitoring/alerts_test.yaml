@@ -610,6 +610,8 @@ tests:
       - series: 'grove_tenant_limit{job="grove", instance="m1", tenant="a", resource="bytes"}'
         values: '100x45'
       - series: 'grove_member_in_contact{job="grove", namespace="other", instance="m1"}'
+        values: '0x45'
+      - series: 'grove_member_in_contact{job="grove", namespace="other", instance="m2"}'
         values: '1x45'
     promql_expr_test:
       - expr: count(ALERTS{alertstate="firing"})
@@ -625,3 +627,36 @@ tests:
         exp_samples:
           - labels: '{}'
             value: 4
+  # Watches are not replicated, so no other member reports them.
+  - name: "GroveTenantNearLimit fires for watches across a loss of contact"
+    interval: 1m
+    input_series:
+      - series: 'grove_member_in_contact{job="grove", instance="m1"}'
+        values: '1x5 0 1x5'
+      - series: 'grove_member_in_contact{job="grove", instance="m2"}'
+        values: '1x12'
+      - series: 'grove_tenant_use{job="grove", instance="m1", tenant="a", resource="watches"}'
+        values: '81x12'
+      - series: 'grove_tenant_limit{job="grove", instance="m1", tenant="a", resource="watches"}'
+        values: '100x12'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 11m
+        exp_samples:
+          - labels: '{alertname="GroveTenantNearLimit"}'
+            value: 1
+  - name: "GroveNoSpareMember is silent for a single voter, although a stale member counts three"
+    interval: 1m
+    input_series:
+      - series: 'grove_voters{job="grove", instance="m1"}'
+        values: '1x7'
+      - series: 'grove_voters_spare{job="grove", instance="m1"}'
+        values: '0x7'
+      - series: 'grove_voters{job="grove", instance="m2"}'
+        values: '3x7'
+      - series: 'grove_voters_spare{job="grove", instance="m2"}'
+        values: 'NaN NaN NaN NaN NaN NaN NaN NaN'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 6m
+        exp_samples: []
