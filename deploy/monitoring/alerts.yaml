@@ -4,7 +4,7 @@
 # or its own namespace. The name of the job has to contain "grove": that is how members that answer no scrape are found.
 #
 # A member that is cut off or catching up reports stale usage and membership, so alerts on those values ignore it.
-# If no member is in contact, all count: an election must not resolve an alert.
+# If no member is in contact, they use all members, so that an election does not resolve them.
 groups:
   - name: grove
     rules:
@@ -50,6 +50,7 @@ groups:
           runbook_url: docs/operate/runbook.md#grovememberdown
 
       - alert: GroveNoSpareMember
+        # Only the leader reports spare voters, so this alert resolves while there is no leader.
         expr: max by (job, namespace) (grove_voters_spare and grove_voters > 1) <= 0
         for: 5m
         labels:
@@ -148,7 +149,7 @@ groups:
           runbook_url: docs/operate/runbook.md#groveoverloaded
 
       - alert: GroveTenantNearLimit
-        # Each member counts its own watches, so that value is never stale.
+        # Each member counts its own watches, so the count is never stale.
         expr: >-
           max by (job, namespace, tenant, resource) (grove_tenant_use{resource="watches"} / grove_tenant_limit
           or grove_tenant_use{resource!="requests"} / grove_tenant_limit unless on (job, namespace, instance)

@@ -38,7 +38,7 @@ class PromotionGapTest {
 
             assertThat(promotion.get(20, TimeUnit.SECONDS).getResult()).isEqualTo(AppendResult.SUCCESS);
             assertThat(peers.division.getInfo().isListener()).isFalse();
-            // The leader sends no heartbeats, so the new voter is a follower only until its election timeout.
+            // The test's leader sends no heartbeats, so the new voter is a follower only until its election timeout.
             await().atMost(20, TimeUnit.SECONDS).until(peers.division.getInfo()::isCandidate);
         }
     }
