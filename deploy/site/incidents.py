@@ -134,7 +134,8 @@ def jump_clock(site: Installation, random: Random) -> None:
     host, seconds = random.choice(_CLOCK_HOSTS), random.choice((-1, 1)) * random.randint(60, 1200)
     site.run.say(f"  the clock of {host.name} jumps by {seconds:+d} s")
     member, before = site.ensemble.members[host], site.ensemble.metrics(host)
-    # A member whose clock is ahead by more than a token's lifetime rejects every token as expired.
+    # A member whose clock is ahead by more than a token's lifetime rejects new tokens as expired.
+    # The site's tokens have no `nbf` claim, so a backward jump rejects none.
     without_tokens = ["shipping"] if seconds > TOKEN_SECONDS else []
     with site.applications.stalling(*without_tokens):
         site.machines.set_clock(host, seconds)
