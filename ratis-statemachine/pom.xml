@@ -84,6 +84,18 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- Only for FreePorts, which needs nothing but the JDK. -->
+      <groupId>io.grove</groupId>
+      <artifactId>grove-api</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>io.grove</groupId>
       <artifactId>grove-test-log</artifactId>
       <type>test-jar</type>

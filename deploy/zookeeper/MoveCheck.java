@@ -1,8 +1,8 @@
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.grove.api.internal.net.FreePorts;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
@@ -348,19 +347,8 @@ public final class MoveCheck {
         return "127.0.0.1:" + port(name);
     }
 
-    /** A free port below those that the kernel gives to connections. */
     private synchronized int port(String name) {
-        while (!ports.containsKey(name)) {
-            int port = 20_000 + new Random().nextInt(10_000);
-            try (ServerSocket free = new ServerSocket(port)) {
-                if (!ports.containsValue(free.getLocalPort())) {
-                    ports.put(name, port);
-                }
-            } catch (IOException taken) {
-                // The next one may be free.
-            }
-        }
-        return ports.get(name);
+        return ports.computeIfAbsent(name, unused -> FreePorts.next());
     }
 
     private void await(String what, Callable<Boolean> condition) throws Exception {

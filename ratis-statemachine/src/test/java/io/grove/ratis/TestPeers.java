@@ -1,8 +1,8 @@
 package io.grove.ratis;
 
+import io.grove.api.internal.net.FreePorts;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
-import io.grove.testing.FreePorts;
 
 /** Members on loopback, with other addresses that are not used. */
 public final class TestPeers {

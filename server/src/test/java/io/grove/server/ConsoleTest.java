@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
+import io.grove.api.internal.net.FreePorts;
 import io.grove.server.testing.Browser;
 import io.grove.server.testing.TestEnsemble;
-import io.grove.testing.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -2,11 +2,11 @@ package io.grove.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.api.internal.net.FreePorts;
 import io.grove.server.security.TlsFiles;
 import io.grove.server.testing.Browser;
 import io.grove.server.testing.TestAuthority;
 import io.grove.server.testing.TestEnsemble;
-import io.grove.testing.FreePorts;
 import io.grpc.util.AdvancedTlsX509KeyManager;
 import io.grpc.util.AdvancedTlsX509TrustManager;
 import java.net.URI;

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.grove.api.internal.net.FreePorts;
 import io.grove.api.v1.AddMemberRequest;
 import io.grove.api.v1.ClusterServiceGrpc;
 import io.grove.api.v1.Member;
 import io.grove.server.security.TlsFiles;
 import io.grove.server.testing.TestAuthority;
 import io.grove.server.testing.TestEnsemble;
-import io.grove.testing.FreePorts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.grove.api.internal.net.FreePorts;
 import io.grove.api.v1.AddMemberRequest;
 import io.grove.api.v1.ClusterServiceGrpc;
 import io.grove.api.v1.Consistency;
@@ -16,7 +17,6 @@ import io.grove.api.v1.ReplaceMemberRequest;
 import io.grove.api.v1.TreeServiceGrpc;
 import io.grove.server.config.ConfigLoader;
 import io.grove.server.testing.TestEnsemble;
-import io.grove.testing.FreePorts;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.grove.api.internal.net.FreePorts;
 import io.grove.api.v1.AddMemberRequest;
 import io.grove.api.v1.ClusterServiceGrpc;
 import io.grove.api.v1.CreateRequest;
@@ -14,7 +15,6 @@ import io.grove.machine.MachineState;
 import io.grove.server.config.ConfigLoader;
 import io.grove.server.testing.TestEnsemble;
 import io.grove.snapshot.SnapshotWriter;
-import io.grove.testing.FreePorts;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

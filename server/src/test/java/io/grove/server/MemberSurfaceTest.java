@@ -3,6 +3,7 @@ package io.grove.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.grove.api.internal.net.FreePorts;
 import io.grove.api.v1.ClusterServiceGrpc;
 import io.grove.api.v1.CreateRequest;
 import io.grove.api.v1.GetStatusResponse;
@@ -15,7 +16,6 @@ import io.grove.server.config.ConfigLoader;
 import io.grove.server.metrics.ServerMeter;
 import io.grove.server.testing.RepositoryFiles;
 import io.grove.server.testing.TestEnsemble;
-import io.grove.testing.FreePorts;
 import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
 import io.grpc.health.v1.HealthCheckRequest;

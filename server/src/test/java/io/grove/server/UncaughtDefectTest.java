@@ -3,8 +3,8 @@ package io.grove.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.grove.api.internal.net.FreePorts;
 import io.grove.server.testing.OtherVm;
-import io.grove.testing.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;

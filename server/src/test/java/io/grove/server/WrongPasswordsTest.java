@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.util.concurrent.Futures;
 import com.google.protobuf.ByteString;
+import io.grove.api.internal.net.FreePorts;
 import io.grove.api.v1.AuthenticateRequest;
 import io.grove.api.v1.ClusterServiceGrpc;
 import io.grove.api.v1.ListAuditRecordsRequest;
@@ -17,7 +18,6 @@ import io.grove.api.v1.WhoAmIResponse;
 import io.grove.server.testing.Browser;
 import io.grove.server.testing.StreamClient;
 import io.grove.server.testing.TestEnsemble;
-import io.grove.testing.FreePorts;
 import io.grpc.ClientInterceptor;
 import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;

@@ -1,6 +1,7 @@
 package io.grove.test;
 
 import io.grove.Grove;
+import io.grove.api.internal.net.FreePorts;
 import io.grove.client.ClientConfig;
 import io.grove.client.GroveClient;
 import io.grove.client.MemberAddress;
@@ -22,7 +23,7 @@ final class EmbeddedServer {
 
     private final String id;
     private final Path data;
-    private final int[] ports = FreePorts.find(3);
+    private final int[] ports = {FreePorts.next(), FreePorts.next(), FreePorts.next()};
     private @Nullable GroveServer server;
 
     EmbeddedServer(String id, Path folder) {

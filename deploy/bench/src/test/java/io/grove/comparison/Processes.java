@@ -1,13 +1,12 @@
 package io.grove.comparison;
 
+import io.grove.api.internal.net.FreePorts;
 import io.grove.ensemble.ChildProcess;
-import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The members of an ensemble that is not Grove's: processes by their names. */
 final class Processes implements AutoCloseable {
@@ -32,19 +31,8 @@ final class Processes implements AutoCloseable {
         return running.get(member);
     }
 
-    /** Ports that were free a moment ago. */
-    static List<Integer> freePorts(int count) throws IOException {
-        List<ServerSocket> held = new ArrayList<>();
-        try {
-            for (int i = 0; i < count; i++) {
-                held.add(new ServerSocket(0));
-            }
-            return held.stream().map(ServerSocket::getLocalPort).toList();
-        } finally {
-            for (ServerSocket socket : held) {
-                socket.close();
-            }
-        }
+    static List<Integer> freePorts(int count) {
+        return Stream.generate(FreePorts::next).limit(count).toList();
     }
 
     @Override

@@ -2,13 +2,13 @@ package io.grove.architecture;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.grove.api.internal.net.FreePorts;
 import io.grove.api.v1.ClusterServiceGrpc;
 import io.grove.api.v1.SessionServiceGrpc;
 import io.grove.api.v1.TreeServiceGrpc;
 import io.grove.api.v1.WatchServiceGrpc;
 import io.grove.server.testing.Browser;
 import io.grove.server.testing.TestEnsemble;
-import io.grove.testing.FreePorts;
 import io.grpc.MethodDescriptor;
 import java.io.InputStream;
 import java.net.URI;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.grove.api.internal.net.FreePorts;
 import io.grove.cli.GroveCli;
 import io.grove.differential.EmbeddedZooKeeper;
 import io.grove.machine.MachineState;
 import io.grove.snapshot.SnapshotReader;
-import io.grove.testing.FreePorts;
 import io.grove.tree.TreeWalk;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;

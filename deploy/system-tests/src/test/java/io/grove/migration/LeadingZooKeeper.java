@@ -1,7 +1,7 @@
 package io.grove.migration;
 
+import io.grove.api.internal.net.FreePorts;
 import io.grove.differential.EmbeddedZooKeeper;
-import io.grove.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

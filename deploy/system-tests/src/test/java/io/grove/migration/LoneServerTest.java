@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
+import io.grove.api.internal.net.FreePorts;
 import io.grove.differential.EmbeddedZooKeeper;
 import io.grove.server.testing.TestEnsemble;
-import io.grove.testing.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

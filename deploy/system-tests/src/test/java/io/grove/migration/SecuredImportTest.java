@@ -5,9 +5,9 @@ import static io.grove.migration.SecuredZooKeeper.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.grove.api.internal.net.FreePorts;
 import io.grove.cli.GroveCli;
 import io.grove.server.testing.KeyForms;
-import io.grove.testing.FreePorts;
 import io.netty.pkitesting.X509Bundle;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package io.grove.migration;
 
 import static org.awaitility.Awaitility.await;
 
+import io.grove.api.internal.net.FreePorts;
 import io.grove.server.testing.KeyForms;
 import io.grove.server.testing.TestEnsemble;
-import io.grove.testing.FreePorts;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import java.net.InetAddress;

@@ -1,14 +1,11 @@
 package io.grove.ensemble;
 
+import io.grove.api.internal.net.FreePorts;
 import io.grove.client.ClientTls;
 import io.grove.client.MemberAddress;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -33,10 +30,7 @@ public record EnsembleLayout(
     /** Largest base port with which three members have valid ports. */
     public static final int BASE_PORT_MAX = 65_000;
 
-    private static final int PORTS_OF_MEMBER = 6;
     private static final int STRIDE = 100;
-    private static final int FREE_PORT_MIN = 12_000;
-    private static final int FREE_PORT_MAX = 32_000;
 
     /** Copies the list. */
     public EnsembleLayout {
@@ -56,21 +50,15 @@ public record EnsembleLayout(
     /** Members m1, m2 and so on, whose ports are 1 to 6 above the base port, the base port + 100 and so on. */
     public static EnsembleLayout atBasePort(Path folder, int basePort, int count) {
         List<MemberPorts> members = IntStream.range(0, count)
-                .mapToObj(i -> ports(
-                        i,
-                        IntStream.rangeClosed(1, PORTS_OF_MEMBER)
-                                .map(port -> basePort + STRIDE * i + port)
-                                .boxed()
-                                .toList()))
+                .mapToObj(i -> ports(i, HOST, number -> basePort + STRIDE * i + number))
                 .toList();
         return new EnsembleLayout("grove", folder, members);
     }
 
-    /** Members m1, m2 and so on, at ports that are free now. */
+    /** Members m1, m2 and so on, at ports that this process reserves. */
     public static EnsembleLayout atFreePorts(Path folder, int count) {
-        List<Integer> free = freePorts(count * PORTS_OF_MEMBER);
         List<MemberPorts> members = IntStream.range(0, count)
-                .mapToObj(i -> ports(i, free.subList(i * PORTS_OF_MEMBER, (i + 1) * PORTS_OF_MEMBER)))
+                .mapToObj(i -> ports(i, HOST, number -> FreePorts.next()))
                 .toList();
         return new EnsembleLayout("grove", folder, members);
     }
@@ -78,15 +66,7 @@ public record EnsembleLayout(
     /** Members m1, m2 and so on, each at its own host; their ports are 1 to 6 above the base port. */
     public static EnsembleLayout atHosts(Path folder, int basePort, List<String> hosts) {
         List<MemberPorts> members = IntStream.range(0, hosts.size())
-                .mapToObj(i -> new MemberPorts(
-                        "m" + (i + 1),
-                        hosts.get(i),
-                        basePort + 1,
-                        basePort + 2,
-                        basePort + 3,
-                        basePort + 4,
-                        basePort + 5,
-                        basePort + 6))
+                .mapToObj(i -> ports(i, hosts.get(i), number -> basePort + number))
                 .toList();
         return new EnsembleLayout("grove", folder, members);
     }
@@ -114,45 +94,16 @@ public record EnsembleLayout(
                 tls);
     }
 
-    private static MemberPorts ports(int i, List<Integer> ports) {
+    private static MemberPorts ports(int i, String host, IntUnaryOperator port) {
         return new MemberPorts(
                 "m" + (i + 1),
-                HOST,
-                ports.get(0),
-                ports.get(1),
-                ports.get(2),
-                ports.get(3),
-                ports.get(4),
-                ports.get(5));
-    }
-
-    /**
-     * Free ports, below the range that systems use for outgoing connections, so that no other process takes the port of
-     * a member while it is down.
-     */
-    private static List<Integer> freePorts(int count) {
-        int start = ThreadLocalRandom.current().nextInt(FREE_PORT_MIN, FREE_PORT_MAX);
-        List<Integer> free = IntStream.concat(
-                        IntStream.range(start, FREE_PORT_MAX), IntStream.range(FREE_PORT_MIN, start))
-                .filter(EnsembleLayout::isFree)
-                .limit(count)
-                .boxed()
-                .toList();
-        if (free.size() < count) {
-            throw new IllegalStateException("cannot find " + count + " free ports");
-        }
-        return free;
-    }
-
-    /** Whether a port can be bound; closed connections that still linger are ignored, as for servers. */
-    static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket()) {
-            socket.setReuseAddress(true);
-            socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-            return true;
-        } catch (IOException e) {
-            return false;
-        }
+                host,
+                port.applyAsInt(1),
+                port.applyAsInt(2),
+                port.applyAsInt(3),
+                port.applyAsInt(4),
+                port.applyAsInt(5),
+                port.applyAsInt(6));
     }
 
     /** The member with this id. An unknown id is a bug of the caller. */

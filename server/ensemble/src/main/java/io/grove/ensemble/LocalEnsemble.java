@@ -2,6 +2,7 @@ package io.grove.ensemble;
 
 import static io.grove.ensemble.Deadline.seconds;
 
+import io.grove.api.internal.net.FreePorts;
 import io.grove.client.MemberStatus;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -90,7 +91,7 @@ public final class LocalEnsemble implements AutoCloseable {
     public void requireFreePorts() throws EnsembleException {
         for (MemberPorts member : layout.members()) {
             for (int port : member.all()) {
-                if (!EnsembleLayout.isFree(port)) {
+                if (!FreePorts.isFree(port)) {
                     throw new EnsembleException("port " + port + ", which " + member.id()
                             + " needs, is in use: is another ensemble running? (--base-port)");
                 }

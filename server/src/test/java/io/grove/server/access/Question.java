@@ -1,10 +1,10 @@
 package io.grove.server.access;
 
 import com.google.protobuf.Descriptors.Descriptor;
+import io.grove.api.internal.net.FreePorts;
 import io.grove.api.v1.BatchReadOperation;
 import io.grove.api.v1.CommitOperation;
 import io.grove.api.v1.WatchMode;
-import io.grove.testing.FreePorts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package io.grove.server.accidents;
 
-import io.grove.testing.FreePorts;
+import io.grove.api.internal.net.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

@@ -7,13 +7,13 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.grove.api.internal.net.FreePorts;
 import io.grove.api.v1.AccessServiceGrpc;
 import io.grove.api.v1.ClusterServiceGrpc;
 import io.grove.api.v1.SessionServiceGrpc;
 import io.grove.api.v1.TreeServiceGrpc;
 import io.grove.server.testing.Browser;
 import io.grove.server.testing.TestEnsemble;
-import io.grove.testing.FreePorts;
 import io.grpc.MethodDescriptor;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;

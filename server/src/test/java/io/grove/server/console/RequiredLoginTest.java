@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
+import io.grove.api.internal.net.FreePorts;
 import io.grove.server.testing.Browser;
 import io.grove.server.testing.LocalIssuer;
 import io.grove.server.testing.TestEnsemble;
-import io.grove.testing.FreePorts;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;

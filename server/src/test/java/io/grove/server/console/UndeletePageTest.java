@@ -5,12 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.grove.api.internal.net.FreePorts;
 import io.grove.command.FeatureLevel;
 import io.grove.server.GroveServer;
 import io.grove.server.config.ConfigLoader;
 import io.grove.server.testing.Browser;
 import io.grove.server.testing.TestEnsemble;
-import io.grove.testing.FreePorts;
 import io.grove.tree.FirstNumbers;
 import java.nio.file.Path;
 import java.time.Duration;

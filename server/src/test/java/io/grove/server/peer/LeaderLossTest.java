@@ -2,6 +2,7 @@ package io.grove.server.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.api.internal.net.FreePorts;
 import io.grove.replication.FixedSelf;
 import io.grove.replication.Leadership;
 import io.grove.replication.LogEnd;
@@ -12,7 +13,6 @@ import io.grove.server.config.ConfigLoader;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
 import io.grove.server.testing.SilentLog;
-import io.grove.testing.FreePorts;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;

@@ -3,6 +3,7 @@ package io.grove.server.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.grove.api.internal.net.FreePorts;
 import io.grove.peer.v1.Commands;
 import io.grove.peer.v1.DescribeMembersRequest;
 import io.grove.peer.v1.ForwardRequest;
@@ -13,7 +14,6 @@ import io.grove.replication.FixedSelf;
 import io.grove.replication.PeerTls;
 import io.grove.server.config.ConfigLoader;
 import io.grove.server.config.GroveConfig;
-import io.grove.testing.FreePorts;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;

@@ -3,6 +3,7 @@ package io.grove.server.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.grove.api.internal.net.FreePorts;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.replication.FixedSelf;
@@ -28,7 +29,6 @@ import io.grove.server.time.ThreadScheduler;
 import io.grove.server.write.PeerInbox;
 import io.grove.server.write.ReadAnswer;
 import io.grove.server.write.ReadQuestion;
-import io.grove.testing.FreePorts;
 import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
 import java.io.IOException;

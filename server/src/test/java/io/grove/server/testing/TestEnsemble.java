@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.grove.api.internal.net.FreePorts;
 import io.grove.api.v1.ClusterServiceGrpc;
 import io.grove.api.v1.DeleteRequest;
 import io.grove.api.v1.GetRequest;
@@ -16,7 +17,6 @@ import io.grove.server.MemberEnd;
 import io.grove.server.ServerStartException;
 import io.grove.server.config.ConfigException;
 import io.grove.server.config.ConfigLoader;
-import io.grove.testing.FreePorts;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;

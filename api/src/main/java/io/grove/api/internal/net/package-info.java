@@ -1,4 +1,4 @@
-/** The resolver of names that the channels of members and clients share. This package is no API. */
+/** Name resolution and port allocation that several modules share. This package is not public API. */
 @NullMarked
 package io.grove.api.internal.net;
 

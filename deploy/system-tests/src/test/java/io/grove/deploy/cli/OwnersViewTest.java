@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.grove.Grove;
+import io.grove.api.internal.net.FreePorts;
 import io.grove.client.ClientConfig;
 import io.grove.client.CreateOptions;
 import io.grove.client.Credential;
@@ -21,7 +22,6 @@ import io.grove.machine.MachineState;
 import io.grove.server.request.PageToken;
 import io.grove.server.testing.Browser;
 import io.grove.server.testing.TestEnsemble;
-import io.grove.testing.FreePorts;
 import io.grove.tools.history.HistoryCalls;
 import io.grove.tools.history.MemberHistory;
 import io.grove.tree.ZnodePath;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.grove.Grove;
+import io.grove.api.internal.net.FreePorts;
 import io.grove.api.v1.AccessServiceGrpc;
 import io.grove.api.v1.ChangeAccessRequest;
 import io.grove.api.v1.ChangeAccessResponse;
@@ -22,7 +23,6 @@ import io.grove.client.Permission;
 import io.grove.client.UserSecret;
 import io.grove.deploy.cli.Commands.Outcome;
 import io.grove.server.testing.TestEnsemble;
-import io.grove.testing.FreePorts;
 import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;

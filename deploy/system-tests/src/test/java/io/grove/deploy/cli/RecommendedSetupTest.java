@@ -3,11 +3,11 @@ package io.grove.deploy.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.grove.api.internal.net.FreePorts;
 import io.grove.cli.GroveCli;
 import io.grove.server.GroveServer;
 import io.grove.server.config.ConfigLoader;
 import io.grove.server.testing.TestEnsemble;
-import io.grove.testing.FreePorts;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;

@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.Grove;
+import io.grove.api.internal.net.FreePorts;
 import io.grove.client.ClientConfig;
 import io.grove.client.GroveClient;
 import io.grove.ensemble.ChildProcess;
 import io.grove.ensemble.EnsembleLayout;
 import io.grove.ensemble.LocalEnsemble;
-import io.grove.testing.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

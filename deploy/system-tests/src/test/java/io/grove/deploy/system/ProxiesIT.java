@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.grove.Grove;
+import io.grove.api.internal.net.FreePorts;
 import io.grove.client.ClientConfig;
 import io.grove.client.GroveClient;
 import io.grove.client.SessionEvent;
@@ -12,8 +13,6 @@ import io.grove.client.recipe.DistributedLock.Held;
 import io.grove.ensemble.EnsembleLayout;
 import io.grove.ensemble.LocalEnsemble;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -155,9 +154,7 @@ class ProxiesIT {
         return text;
     }
 
-    private static String freeAddress() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return "127.0.0.1:" + socket.getLocalPort();
-        }
+    private static String freeAddress() {
+        return "127.0.0.1:" + FreePorts.next();
     }
 }

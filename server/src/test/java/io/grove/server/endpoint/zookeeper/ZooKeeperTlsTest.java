@@ -5,10 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.grove.api.internal.net.FreePorts;
 import io.grove.server.security.TlsFiles;
 import io.grove.server.testing.TestAuthority;
 import io.grove.server.testing.TestEnsemble;
-import io.grove.testing.FreePorts;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
