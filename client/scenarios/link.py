@@ -9,7 +9,6 @@ import contextlib
 import http.client
 import json
 import shutil
-import socket
 import struct
 import subprocess
 import sys
@@ -19,6 +18,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
+FREE_PORTS = Path(__file__).with_name("free_ports.py")
 HOST = "127.0.0.1"
 WAIT_SECONDS = 55
 CHUNK_BYTES = 8192
@@ -46,8 +46,7 @@ class Member:
         """Stop the member, delete its data, and start a new one."""
         self.stop()
         shutil.rmtree(self._folder / "data", ignore_errors=True)
-        with contextlib.ExitStack() as held:
-            ports = [held.enter_context(socket.create_server((HOST, 0))).getsockname()[1] for _ in range(4)]
+        ports = [int(port) for port in subprocess.check_output([sys.executable, FREE_PORTS, "4"]).split()]
         self.port = ports[0]
         command = [
             self._launcher,

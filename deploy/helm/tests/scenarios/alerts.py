@@ -3,14 +3,14 @@
 import json
 import os
 import re
-import socket
 import subprocess
+import sys
 import textwrap
 import urllib.parse
 import urllib.request
 from pathlib import Path
 
-from runner.basics import Spec, require, say, until
+from runner.basics import CHECKOUT, Spec, require, say, until
 from runner.trial import CHART, Trial
 
 BROWSER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
@@ -44,8 +44,8 @@ class Prometheus:
             "scrape_configs": [{"job_name": "all", "kubernetes_sd_configs": [discovery], "relabel_configs": labels}],
         }
         (trial.folder / "prometheus.yml").write_text(json.dumps(config))
-        with socket.create_server(("127.0.0.1", 0)) as probe:
-            self.address = f"127.0.0.1:{probe.getsockname()[1]}"
+        port = int(subprocess.check_output([sys.executable, CHECKOUT / "client/scenarios/free_ports.py"]))
+        self.address = f"127.0.0.1:{port}"
         command = ["prometheus", f"--web.listen-address={self.address}", "--log.level=error"]
         self.process = trial.cleanup.enter_context(subprocess.Popen(command, cwd=trial.folder))
         trial.cleanup.callback(self.process.terminate)
