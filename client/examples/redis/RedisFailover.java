@@ -263,8 +263,10 @@ public final class RedisFailover {
         private final Process process;
 
         Server(int primary) throws IOException, InterruptedException {
-            try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-                port = free.getLocalPort();
+            try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                    Socket connection = new Socket(free.getInetAddress(), free.getLocalPort())) {
+                port = connection.getPort();
+                free.accept().close(); // TIME_WAIT reserves the port until Redis binds it.
             }
             List<String> command = new ArrayList<>(List.of(
                     "redis-server",
@@ -285,7 +287,7 @@ public final class RedisFailover {
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .redirectErrorStream(true)
                     .start();
-            // Until the server listens, it must not be announced, and the next server could choose the same port.
+            // Until the server listens, it must not be announced.
             awaitReply("PING", "PONG");
         }
 

@@ -1,13 +1,15 @@
 package io.grove.api.internal.net;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.ArrayDeque;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Allocates loopback ports for servers that bind them later, or again after a restart. The ports are below the
@@ -20,18 +22,19 @@ public final class FreePorts {
     private static final int BLOCKS = 450;
     private static final int RESERVATIONS_MAX = 16;
     private static final Queue<ServerSocket> RESERVATIONS = new ArrayDeque<>();
-
-    private static int offset = ThreadLocalRandom.current().nextInt(BLOCKS) * BLOCK_SIZE;
+    private static final AtomicInteger NEXT_OFFSET =
+            new AtomicInteger(ThreadLocalRandom.current().nextInt(BLOCKS) * BLOCK_SIZE);
 
     private FreePorts() {}
 
     /** Returns the next free port, or throws {@link IllegalStateException} if there is none. */
     public static synchronized int next() {
         for (int attempt = 0; attempt < BLOCKS * BLOCK_SIZE; attempt++) {
+            int offset = NEXT_OFFSET.get();
             int port = FIRST + offset;
             boolean startsBlock = offset % BLOCK_SIZE == 0;
             int step = startsBlock && !reserve(port) ? BLOCK_SIZE : 1;
-            offset = (offset + step) % (BLOCKS * BLOCK_SIZE);
+            NEXT_OFFSET.set((offset + step) % (BLOCKS * BLOCK_SIZE));
             if (!startsBlock && isFree(port)) {
                 return port;
             }
@@ -41,31 +44,25 @@ public final class FreePorts {
 
     /** Whether a server can bind this port now. */
     public static boolean isFree(int port) {
-        Optional<ServerSocket> probe = listen(port);
-        probe.ifPresent(FreePorts::close);
-        return probe.isPresent();
+        // The probe does not listen: a child process being spawned could inherit it, and briefly block the port.
+        try (Socket probe = new Socket(Proxy.NO_PROXY)) {
+            probe.setReuseAddress(true);
+            probe.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+            return true;
+        } catch (IOException inUse) {
+            return false;
+        }
     }
 
     private static boolean reserve(int port) {
-        if (RESERVATIONS.size() == RESERVATIONS_MAX) {
-            close(RESERVATIONS.remove());
-        }
-        return listen(port).map(RESERVATIONS::add).isPresent();
-    }
-
-    private static Optional<ServerSocket> listen(int port) {
         try {
-            return Optional.of(new ServerSocket(port, 1, InetAddress.getLoopbackAddress()));
+            if (RESERVATIONS.size() == RESERVATIONS_MAX) {
+                RESERVATIONS.remove().close();
+            }
+            RESERVATIONS.add(new ServerSocket(port, 1, InetAddress.getLoopbackAddress()));
+            return true;
         } catch (IOException inUse) {
-            return Optional.empty();
-        }
-    }
-
-    private static void close(ServerSocket socket) {
-        try {
-            socket.close();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            return false;
         }
     }
 }
