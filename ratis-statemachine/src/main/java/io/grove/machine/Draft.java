@@ -218,8 +218,9 @@ final class Draft {
         Acl parentAcl = parentBefore.acl();
         // Reuses the parent's instance of an equal ACL, so that millions of znodes share it.
         Acl shared = acl.equals(parentAcl) ? parentAcl : acl;
-        Znode znode =
-                Znode.created(kind, owner, ttlMs, shared, data, zxid, timeMs).beginningAt(first);
+        Znode znode = StateDigest.withDataHash(
+                path,
+                Znode.created(kind, owner, ttlMs, shared, data, zxid, timeMs).beginningAt(first));
         contentDigest -= StateDigest.metadata(parent, parentBefore);
         tree = tree.create(path, znode, zxid);
         contentDigest += StateDigest.metadata(parent, existing(parent));
@@ -290,7 +291,7 @@ final class Draft {
     Znode setData(Trail trail, byte @Nullable [] data) {
         ZnodePath path = trail.path();
         Znode old = trail.znode();
-        Znode znode = old.withData(data, zxid, timeMs);
+        Znode znode = StateDigest.withDataHash(path, old.withData(data, zxid, timeMs));
         tree = trail.with(znode);
         contentDigest -= StateDigest.znode(path, old);
         contentDigest += StateDigest.znode(path, znode);

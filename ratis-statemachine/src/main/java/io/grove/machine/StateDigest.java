@@ -26,6 +26,7 @@ import io.grove.tree.ZnodeVisitor;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +56,9 @@ public final class StateDigest {
     private static final long TAG_QUOTA = 6;
     private static final long TAG_ACCESS = 7;
 
+    /** From this size on, a stored hash adds less than 1 % to a value's memory. */
+    private static final int KEPT_HASH_BYTES_MIN = 4 << 10;
+
     private static final Text[] KINDS =
             Arrays.stream(NodeKind.values()).map(kind -> Text.of(kind.name())).toArray(Text[]::new);
     private static final Text OPEN_SCHEME = Text.of(Identity.ANYONE.scheme());
@@ -81,7 +85,9 @@ public final class StateDigest {
 
         @Override
         public void visit(ZnodePath path, Znode znode) {
-            sum += znode(path, znode);
+            // Ignores a stored hash, so that a complete computation also verifies the stored hashes.
+            Text key = Text.of(path.value());
+            sum += metadata(key, znode, znode.children().size()) + data(key, znode.data());
         }
     }
 
@@ -106,7 +112,16 @@ public final class StateDigest {
     /** The sum of a znode's metadata hash and data hash. */
     static long znode(ZnodePath path, Znode znode) {
         Text key = Text.of(path.value());
-        return metadata(key, znode, znode.children().size()) + data(key, znode.data());
+        OptionalLong kept = znode.dataHash();
+        return metadata(key, znode, znode.children().size())
+                + (kept.isPresent() ? kept.getAsLong() : data(key, znode.data()));
+    }
+
+    /** Stores the hash of a large value in its znode, so that replacing or deleting it need not hash it again. */
+    static Znode withDataHash(ZnodePath path, Znode znode) {
+        return znode.dataLength() < KEPT_HASH_BYTES_MIN
+                ? znode
+                : znode.withDataHash(data(Text.of(path.value()), znode.data()));
     }
 
     /** The digest contribution of a znode that a move copies, when it has this number of children. */

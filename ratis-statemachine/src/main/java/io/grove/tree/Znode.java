@@ -3,6 +3,7 @@ package io.grove.tree;
 import io.grove.collection.PersistentSortedMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,13 +16,21 @@ public final class Znode {
     private final long czxid;
     private final long ctimeMs;
     private final ZnodeAttributes attributes;
-    private final byte @Nullable [] data;
+
+    /**
+     * Null, a {@code byte[]} or a {@link HashedData}. One field holds all three, so small znodes need no more memory.
+     */
+    private final @Nullable Object data;
 
     /** The last write of the data; null while version is 0. */
     private final @Nullable Rewrite rewrite;
 
     /** The fields that only a parent needs; null while the znode's create count is 0 and it has no children. */
     private final @Nullable Family family;
+
+    /** Data with its hash in the state digest. */
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    private record HashedData(byte[] bytes, long hash) {}
 
     private record Rewrite(long mzxid, long mtimeMs, long version) {}
 
@@ -49,7 +58,7 @@ public final class Znode {
     private Znode(
             Znode source,
             ZnodeAttributes attributes,
-            byte @Nullable [] data,
+            @Nullable Object data,
             @Nullable Rewrite rewrite,
             @Nullable Family family) {
         this.czxid = source.czxid;
@@ -138,7 +147,17 @@ public final class Znode {
 
     /** Its data, null and empty differ. Callers must not change the array. */
     public byte @Nullable [] data() {
-        return data;
+        return data instanceof HashedData hashed ? hashed.bytes : (byte[]) data;
+    }
+
+    /** The hash given to {@link #withDataHash}; empty if there is none, or the data was replaced since. */
+    public OptionalLong dataHash() {
+        return data instanceof HashedData hashed ? OptionalLong.of(hashed.hash) : OptionalLong.empty();
+    }
+
+    /** This znode, which must have data, with the data's hash in the state digest. The hash depends on the path. */
+    public Znode withDataHash(long hash) {
+        return new Znode(this, attributes, new HashedData(Objects.requireNonNull(data()), hash), rewrite, family);
     }
 
     /** Its children by name. */
@@ -178,7 +197,8 @@ public final class Znode {
 
     /** Length of its data in bytes. */
     public int dataLength() {
-        return data == null ? 0 : data.length;
+        byte[] bytes = data();
+        return bytes == null ? 0 : bytes.length;
     }
 
     /** Number of its descendants, without itself. */

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grove.access.AccessTable;
 import io.grove.collection.PersistentQueue;
 import io.grove.command.Command;
+import io.grove.command.Expected;
 import io.grove.command.Result;
 import io.grove.session.RecordedWrite;
 import io.grove.session.Session;
 import io.grove.session.SessionTable;
 import io.grove.session.WriteWindow;
+import io.grove.testing.States;
 import io.grove.tree.Acl;
 import io.grove.tree.NodeKind;
 import io.grove.tree.QuotaTable;
@@ -20,6 +22,7 @@ import io.grove.tree.TreeLoader;
 import io.grove.tree.ZnodePath;
 import io.grove.tree.ZnodeTree;
 import java.util.List;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 /** Every difference between two states changes the digest. */
@@ -51,6 +54,26 @@ class StateDigestTest {
                         .map(tree ->
                                 StateDigest.contentOf(tree, SessionTable.empty(), QuotaTable.EMPTY, AccessTable.EMPTY)))
                 .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void storedHashesOfLargeValuesGiveTheSameDigest() {
+        ZnodePath path = new ZnodePath("/a");
+        MachineState created = States.after(MachineState.EMPTY, States.create("/a", bytes("x".repeat(20_000))));
+        assertThat(created.tree().find(path).dataHash()).isPresent();
+
+        MachineState state = created;
+        for (Command command : List.of(
+                new Command.SetData(path, bytes("y".repeat(20_000)), Expected.ANY),
+                new Command.SetAcl(path, Acl.OPEN, OptionalLong.empty()),
+                States.create("/a/b", bytes("y".repeat(20_000))),
+                new Command.SetData(path, bytes("small"), Expected.ANY),
+                new Command.Delete(new ZnodePath("/a/b"), Expected.ANY))) {
+            state = States.after(state, command);
+
+            assertThat(state.digest()).as("after %s", command.kind()).isEqualTo(Invariants.recomputedDigest(state));
+        }
+        assertThat(state.tree().find(path).data()).isEqualTo(bytes("small"));
     }
 
     private static ZnodeTree tree(String path, Stat stat, long createCount, byte[] data) {
