@@ -11,6 +11,7 @@ import io.grove.ratis.directory.HistoryWalk;
 import io.grove.ratis.directory.RatisSettings;
 import io.grove.thread.Daemons;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -25,11 +26,14 @@ import org.jspecify.annotations.Nullable;
 /** Reads the history of a running member, and prunes it to its limits on a dedicated thread. */
 final class HistoryKeeper implements KeptHistory, AutoCloseable {
     private static final long PRUNE_MS = 2_000;
+    /** Without new entries or snapshots, only the age limit can require pruning. */
+    private static final int IDLE_PERIODS = 5;
 
     private final MemberDisk member;
     private final RatisStateMachine machine;
     private final HistoryDirectory directory;
     private final Retention retention;
+    private final IdleBackoff backoff = new IdleBackoff(IDLE_PERIODS);
     private final ScheduledExecutorService thread = Daemons.timer("grove-history");
     private volatile @Nullable Reach reach;
 
@@ -44,7 +48,13 @@ final class HistoryKeeper implements KeptHistory, AutoCloseable {
     }
 
     void start() {
-        ScheduledFuture<?> unused = thread.scheduleWithFixedDelay(this::prune, 0, PRUNE_MS, TimeUnit.MILLISECONDS);
+        ScheduledFuture<?> unused = thread.scheduleWithFixedDelay(this::pruneIfDue, 0, PRUNE_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private void pruneIfDue() {
+        if (backoff.isDue(List.of(machine.mark().index(), member.snapshots().latestIndex()))) {
+            prune();
+        }
     }
 
     private void prune() {

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.slf4j.Logger;
@@ -21,6 +23,8 @@ import org.slf4j.LoggerFactory;
 final class RaftMaintenance implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("io.grove.ratis.Chores");
     private static final long TASK_PERIOD_MS = 200;
+    /** While the log and the role do not change, the tasks run once a second. The failure checks never slow down. */
+    private static final int IDLE_PERIODS = 5;
     /**
      * The polling interval until the first contact with a leader. It is short, because a member that has just started
      * serves no clients until it knows that its state is current.
@@ -33,14 +37,18 @@ final class RaftMaintenance implements AutoCloseable {
     private final RaftServer.Division division;
     private final LeaderContact contact;
     private final ApplySignal apply = new ApplySignal();
-    private final StartupTimeouts startTimeouts;
-    private final StepDownMonitor stepDown;
     private final Candidacy candidacy;
     private final DiskMonitor disk;
     private final RatisMutexMonitor lock;
     private final FollowerGauges gauges;
     private final long committedBefore;
+
+    /** The failure checks, which never wait for the disk or for Ratis's lock. */
+    private final List<Runnable> failureChecks;
+
     private final List<Runnable> round;
+    private final IdleBackoff backoff = new IdleBackoff(IDLE_PERIODS);
+    private final AtomicBoolean isRoundQueued = new AtomicBoolean();
 
     // Each executor has its own thread: the tasks may wait for the disk or a connection, and the probe may wait for
     // Ratis's lock. The threads of a shared pool would also wake each other at every run.
@@ -63,8 +71,7 @@ final class RaftMaintenance implements AutoCloseable {
         RatisMembership membership = member.membership();
         RatisStateMachine machine = (RatisStateMachine) division.getStateMachine();
         FailStop failStop = collaborators.failStop();
-        startTimeouts = new StartupTimeouts(division, settings, silence);
-        this.stepDown = stepDown;
+        StartupTimeouts startTimeouts = new StartupTimeouts(division, settings, silence);
         Watchdog watchdog = new Watchdog(server, division, failStop);
         candidacy = new Candidacy(division, () -> standing.admission() == Incarnations.JOINING);
         committedBefore = member.before().committedIndex();
@@ -74,10 +81,15 @@ final class RaftMaintenance implements AutoCloseable {
         machine.beforeFlush(disk::beforeFlush);
         lock = new RatisMutexMonitor(division, (int) (LOCK_HELD_MS / TASK_PERIOD_MS), disk::stalledMs, failStop);
         gauges = new FollowerGauges(collaborators.meters(), membership::progress);
+        failureChecks = List.of(
+                contact::check,
+                lock::check,
+                startTimeouts::tick,
+                stepDown::tick,
+                collaborators.leadership()::checkIfChanged,
+                watchdog::tick);
         round = List.of(
                 this::commitWhatWasKnown,
-                collaborators.leadership()::checkIfChanged,
-                watchdog::tick,
                 candidacy::update,
                 gauges::update,
                 () -> CaughtUpMarks.set(division),
@@ -100,13 +112,31 @@ final class RaftMaintenance implements AutoCloseable {
         disk.start();
         awaitContact();
         repeat(checks, TASK_PERIOD_MS, () -> {
-            runTask(contact::check);
-            runTask(lock::check);
-            runTask(startTimeouts::tick);
-            runTask(stepDown::tick);
+            failureChecks.forEach(this::runTask);
+            runTask(this::queueRoundIfDue);
         });
         repeat(lockProbe, LOCK_PROBE_MS, lock::pass);
-        repeat(tasks, TASK_PERIOD_MS, () -> round.forEach(this::runTask));
+    }
+
+    private void queueRoundIfDue() {
+        // A member that must not stand for election has to lose its timer before the election timeout.
+        boolean isDue = backoff.isDue(logPosition()) || !candidacy.isUpToDate();
+        if (isDue && isRoundQueued.compareAndSet(false, true)) {
+            tasks.execute(() -> {
+                isRoundQueued.set(false);
+                round.forEach(this::runTask);
+            });
+        }
+    }
+
+    /** The values whose changes cause work for the tasks. */
+    private List<?> logPosition() {
+        DivisionInfo info = division.getInfo();
+        return List.of(
+                info.getCurrentTerm(),
+                info.getCurrentRole(),
+                info.getLastAppliedIndex(),
+                division.getRaftLog().getNextIndex());
     }
 
     /** Polls at a short interval until the first contact with a leader. */
@@ -142,8 +172,8 @@ final class RaftMaintenance implements AutoCloseable {
         try {
             work.run();
         } catch (RuntimeException | Error e) {
-            if (division.getInfo().getLifeCycleState().isClosingOrClosed()) {
-                // Ratis is closing, and the reason has already been logged.
+            if (checks.isShutdown() || division.getInfo().getLifeCycleState().isClosingOrClosed()) {
+                // The log is closing, and the reason has already been logged.
                 LOG.debug("event=chore_not_done", e);
             } else {
                 LOG.error("event=chore_failed", e);
@@ -157,8 +187,8 @@ final class RaftMaintenance implements AutoCloseable {
 
     @Override
     public void close() {
-        tasks.shutdownNow();
         checks.shutdownNow();
+        tasks.shutdownNow();
         lockProbe.shutdownNow();
         Daemons.stop("grove-raft-chores", tasks);
         disk.close();

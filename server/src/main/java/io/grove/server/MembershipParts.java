@@ -78,8 +78,7 @@ final class MembershipParts implements AutoCloseable {
         directoryCheck = new DataDirectoryCheck(self, rules.named(), log, calls, CoreSettings.route(config));
         removal = new RemovalMonitor(
                 self, log, log, calls, ticker, silenceMsMax, () -> administration.afterChange(removed));
-        affiliation = new AffiliationMonitor(
-                rules, administration::describe, log.directory(), log.recognition(), calls, failed);
+        affiliation = new AffiliationMonitor(rules, administration, log.directory(), log.recognition(), calls, failed);
         Path account = config.get(Settings.KUBERNETES_ACCOUNT).orElse(KubernetesApi.POD_ACCOUNT);
         Function<String, Optional<ReplicasMonitor>> monitorOf = set -> Optional.of(config.get(Settings.KUBERNETES_API))
                 .filter(address -> !address.isEmpty())

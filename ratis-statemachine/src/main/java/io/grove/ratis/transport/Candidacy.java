@@ -60,7 +60,8 @@ public final class Candidacy {
         }
     }
 
-    private boolean isUpToDate() {
+    /** Whether {@link #update} has nothing to do. Takes no lock. */
+    public boolean isUpToDate() {
         DivisionInfo info = division.getInfo();
         RaftConfiguration list = division.getRaftConf();
         return list.getPreviousPeers(RaftPeerRole.LISTENER).isEmpty()

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,7 +29,7 @@ public final class AffiliationMonitor {
     private static final Logger LOG = LoggerFactory.getLogger("io.grove.server.members.BelongingWatch");
 
     private final Newcomer.Rules rules;
-    private final Supplier<Description> describe;
+    private final MemberAdministration administration;
     private final MemberDirectory directory;
     private final Recognition recognition;
     private final MemberCalls calls;
@@ -42,6 +41,10 @@ public final class AffiliationMonitor {
     private final boolean keepsNote;
 
     private @Nullable List<Member> noted;
+
+    /** The member list at the last check that left nothing to do. */
+    private @Nullable Membership checked;
+
     private long mismatches;
     private boolean isIdLogged;
     private boolean isRejected;
@@ -49,18 +52,18 @@ public final class AffiliationMonitor {
     /**
      * Creates the monitor.
      *
-     * @param describe describes this member
+     * @param administration describes this member
      * @param rejected called at most once, with the reason, when the data directory belongs to another ensemble
      */
     public AffiliationMonitor(
             Newcomer.Rules rules,
-            Supplier<Description> describe,
+            MemberAdministration administration,
             MemberDirectory directory,
             Recognition recognition,
             MemberCalls calls,
             Consumer<String> rejected) {
         this.rules = rules;
-        this.describe = describe;
+        this.administration = administration;
         this.directory = directory;
         this.recognition = recognition;
         this.calls = calls;
@@ -71,7 +74,11 @@ public final class AffiliationMonitor {
 
     /** Runs the periodic checks. */
     public void tick() {
-        Description self = describe.get();
+        if (recognition.mismatches() == mismatches
+                && administration.membership().equals(checked)) {
+            return;
+        }
+        Description self = administration.describe();
         if (isRejected || !self.isAdmitted() || self.membership().voters().isEmpty()) {
             return;
         }
@@ -84,6 +91,7 @@ public final class AffiliationMonitor {
             LOG.info("event=ensemble_id id={}", id.get());
         }
         if (id.isPresent() && mismatches == before) {
+            checked = self.membership();
             return;
         }
         List<Description> responses = queryMembers(self);
