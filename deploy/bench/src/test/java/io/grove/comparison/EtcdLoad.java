@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** A load client that uses etcd's gRPC API. Its ephemerals are keys attached to the client's lease. */
 final class EtcdLoad implements LoadClient {
@@ -116,10 +117,10 @@ final class EtcdLoad implements LoadClient {
     }
 
     @Override
-    public CompletableFuture<?> createAll(List<String> keys, byte[] value) {
+    public CompletableFuture<?> createAll(List<String> keys, Supplier<byte[]> values) {
         UnknownFieldSet.Builder transaction = message();
         for (String key : keys) {
-            ByteString put = put(key, value).build().toByteString();
+            ByteString put = put(key, values.get()).build().toByteString();
             transaction.mergeField(
                     2, bytes(message().addField(2, bytes(put)).build().toByteString()));
         }

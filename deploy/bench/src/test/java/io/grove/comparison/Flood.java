@@ -70,13 +70,13 @@ final class Flood {
 
     private static void fill(Teams teams) throws IOException {
         try (LoadClient client = teams.client(Teams.NOISY, 0)) {
-            client.createAll(List.of(KEY, KEYS), SMALL).join();
+            client.createAll(List.of(KEY, KEYS), () -> SMALL).join();
             for (int from = 0; from < LISTED; from += PER_COMMIT) {
                 client.createAll(
                                 IntStream.range(from, from + PER_COMMIT)
                                         .mapToObj(Flood::key)
                                         .toList(),
-                                SMALL)
+                                () -> SMALL)
                         .join();
             }
         }

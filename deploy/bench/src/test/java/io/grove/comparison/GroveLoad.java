@@ -12,6 +12,7 @@ import io.grove.client.WatchMode;
 import io.grove.client.recipe.DistributedLock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A load client that uses Grove's Java client, and plain gRPC stubs for the unary lock. */
@@ -55,9 +56,9 @@ final class GroveLoad implements LoadClient {
     }
 
     @Override
-    public CompletableFuture<?> createAll(List<String> keys, byte[] value) {
+    public CompletableFuture<?> createAll(List<String> keys, Supplier<byte[]> values) {
         return client.commit(keys.stream()
-                .map(key -> Operation.create(key, value, CreateOptions.persistent()))
+                .map(key -> Operation.create(key, values.get(), CreateOptions.persistent()))
                 .toList());
     }
 

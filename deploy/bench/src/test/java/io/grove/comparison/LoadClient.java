@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * A client of a compared system, with one connection to one member, and a session or lease of ten seconds that it keeps
@@ -26,8 +27,8 @@ interface LoadClient extends AutoCloseable {
     /** Creates a key. */
     CompletableFuture<?> create(String key, byte[] value);
 
-    /** Atomically creates keys with the same value; 100 keys per call are supported. */
-    CompletableFuture<?> createAll(List<String> keys, byte[] value);
+    /** Atomically creates keys, each with the next of the values; 100 keys per call are supported. */
+    CompletableFuture<?> createAll(List<String> keys, Supplier<byte[]> values);
 
     /** Creates a key that is deleted when this client's session or lease ends. */
     CompletableFuture<?> createEphemeral(String key, byte[] value);

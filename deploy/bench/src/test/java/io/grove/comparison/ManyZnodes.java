@@ -55,8 +55,8 @@ final class ManyZnodes {
             steps.add(ensemble.step("load, 100 znodes per commit", () -> load(client)));
             steps.add(ensemble.step("write the leader's snapshot", () -> causeSnapshots(client))
                     .taking(gauge(ensemble.leader(), "grove_raft_snapshot_write_seconds")));
-            zxid = client.set(path(0), value()).join().stat().mzxid();
-            client.set(path(0), value()).join();
+            zxid = client.set(path(0), randomValue(random)).join().stat().mzxid();
+            client.set(path(0), randomValue(random)).join();
         }
         long snapshot = (long) gauge(ensemble.leader(), "grove_raft_snapshot_bytes");
         // Runs one untimed command, because the first command of a Grove installation does setup work for later
@@ -89,7 +89,8 @@ final class ManyZnodes {
         return directory(number) + "/z" + number % PER_DIRECTORY;
     }
 
-    private byte[] value() {
+    /** Returns 100 random characters, which compress only a little. */
+    static byte[] randomValue(SplittableRandom random) {
         byte[] bytes = new byte[RANDOM_BYTES];
         random.nextBytes(bytes);
         return Base64.getEncoder().encode(bytes);
@@ -103,7 +104,7 @@ final class ManyZnodes {
                 creates.add(Operation.create(directory(first), null, CreateOptions.persistent()));
             }
             for (int number = first; number < Math.min(count, first + PER_COMMIT); number++) {
-                creates.add(Operation.create(path(number), value(), CreateOptions.persistent()));
+                creates.add(Operation.create(path(number), randomValue(random), CreateOptions.persistent()));
             }
             window.awaitSlot();
             window.add(client.commit(creates));

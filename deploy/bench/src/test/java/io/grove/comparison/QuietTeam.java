@@ -55,7 +55,7 @@ final class QuietTeam implements AutoCloseable {
         for (int i = 0; i < teams.addresses().size(); i++) {
             clients.add(open(i));
         }
-        clients.get(0).createAll(List.of(ROOT + "/key", SETTING), VALUE).join();
+        clients.get(0).createAll(List.of(ROOT + "/key", SETTING), () -> VALUE).join();
     }
 
     private LoadClient open(int member) throws IOException {

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import picocli.CommandLine;
@@ -213,6 +214,7 @@ final class ScaleComparison implements Callable<Integer> {
                 creating.add(client.create(directory(i), VALUE));
             }
             creating.awaitAll();
+            SplittableRandom random = new SplittableRandom(1);
             Deadline begun = Deadline.after(TIMEOUT);
             for (int i = 0; i < znodes; i += ZNODES_PER_COMMIT) {
                 creating.awaitSlot();
@@ -220,7 +222,7 @@ final class ScaleComparison implements Callable<Integer> {
                         IntStream.range(i, i + ZNODES_PER_COMMIT)
                                 .mapToObj(znode -> directory(znode) + "/" + znode)
                                 .toList(),
-                        VALUE));
+                        () -> ManyZnodes.randomValue(random)));
             }
             creating.awaitAll();
             note(system, "znodes created per second, 100 per commit", perSecond(znodes, begun));

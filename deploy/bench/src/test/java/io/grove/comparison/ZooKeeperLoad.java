@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -59,11 +60,11 @@ record ZooKeeperLoad(ZooKeeper client) implements LoadClient {
     }
 
     @Override
-    public CompletableFuture<?> createAll(List<String> keys, byte[] value) {
+    public CompletableFuture<?> createAll(List<String> keys, Supplier<byte[]> values) {
         Response<Object> response = new Response<>();
         client.multi(
                 keys.stream()
-                        .map(key -> Op.create(key, value, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT))
+                        .map(key -> Op.create(key, values.get(), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT))
                         .toList(),
                 (code, path, context, results) -> response.arrived(code, results),
                 null);
