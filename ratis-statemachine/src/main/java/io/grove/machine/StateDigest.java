@@ -85,7 +85,7 @@ public final class StateDigest {
 
         @Override
         public void visit(ZnodePath path, Znode znode) {
-            // Ignores a stored hash, so that a complete computation also verifies the stored hashes.
+            // Ignores a stored hash, so that tests can verify the stored hashes against a complete computation.
             Text key = Text.of(path.value());
             sum += metadata(key, znode, znode.children().size()) + data(key, znode.data());
         }

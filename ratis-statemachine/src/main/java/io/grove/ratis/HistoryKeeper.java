@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the history of a running member, and prunes it to its limits on a dedicated thread. */
 final class HistoryKeeper implements KeptHistory, AutoCloseable {
     private static final long PRUNE_MS = 2_000;
-    /** Without new entries or snapshots, only the age limit can require pruning. */
+    /** Without new entries or snapshots, only the age limit and the free space can require pruning. */
     private static final int IDLE_PERIODS = 5;
 
     private final MemberDisk member;

@@ -37,7 +37,7 @@ final class IdleSnapshotTrigger {
     }
 
     /**
-     * Whether a snapshot is worthwhile now. Must be called several times a second.
+     * Whether a snapshot is worthwhile now. Must be called about once a second, or more often.
      * @param logBytes the size of the entries since the last snapshot
      */
     boolean isSnapshotDue(long nowNanos, long logBytes, long znodeCount) {

@@ -43,7 +43,7 @@ final class RaftMaintenance implements AutoCloseable {
     private final FollowerGauges gauges;
     private final long committedBefore;
 
-    /** The failure checks, which never wait for the disk or for Ratis's lock. */
+    /** The failure checks. They do no I/O and do not take the division's lock. */
     private final List<Runnable> failureChecks;
 
     private final List<Runnable> round;
@@ -136,7 +136,7 @@ final class RaftMaintenance implements AutoCloseable {
                 info.getCurrentTerm(),
                 info.getCurrentRole(),
                 info.getLastAppliedIndex(),
-                division.getRaftLog().getNextIndex());
+                division.getRaftLog().getFlushIndex());
     }
 
     /** Polls at a short interval until the first contact with a leader. */

@@ -60,7 +60,7 @@ public final class Candidacy {
         }
     }
 
-    /** Whether {@link #update} has nothing to do. Takes no lock. */
+    /** Whether {@link #update} has nothing to do. Does not take the division's lock. */
     public boolean isUpToDate() {
         DivisionInfo info = division.getInfo();
         RaftConfiguration list = division.getRaftConf();
