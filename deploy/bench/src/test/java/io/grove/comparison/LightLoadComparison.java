@@ -20,13 +20,15 @@ import picocli.CommandLine.Option;
 
 /**
  * Measures newly started ensembles under one sequential writer, and then without load. ZooKeeper's Java client writes
- * to all systems. Only one ensemble runs at a time, first in the given order and then in reverse.
+ * to all systems. Only one ensemble runs at a time, and each round reverses their order.
  */
 @Command(name = "compare --light")
 final class LightLoadComparison implements Callable<Integer> {
     private static final String SECTION = "light";
-    private static final Duration WINDOW = Duration.ofSeconds(15);
-    private static final Duration SETTLING = Duration.ofSeconds(5);
+    private static final Rounds USUAL = new Rounds(2, Duration.ofSeconds(15), Duration.ofSeconds(15));
+
+    /** The time in which the JVMs finish compiling, and Grove shrinks its heap. */
+    private static final Duration SETTLING = Duration.ofSeconds(45);
 
     /** Long, because Linux counts a process's CPU time in steps of 10 ms. */
     private static final Duration IDLE = Duration.ofSeconds(25);
@@ -52,8 +54,8 @@ final class LightLoadComparison implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        if (options.first().compareTo(WINDOW.multipliedBy(2)) < 0) {
-            throw new IllegalArgumentException("--first must be at least " + Rounds.seconds(WINDOW.multipliedBy(2)));
+        if (options.first().compareTo(endOfColdWindow()) < 0) {
+            throw new IllegalArgumentException("--first must be at least " + Rounds.seconds(endOfColdWindow()));
         }
         if (oldLauncher != null) {
             options.printOnly();
@@ -64,6 +66,14 @@ final class LightLoadComparison implements Callable<Integer> {
             options.publish(SECTION, () -> markdown(measureInBothOrders(ensembles)), ensembles);
         }
         return 0;
+    }
+
+    private Rounds rounds() {
+        return options.rounds(USUAL);
+    }
+
+    private Duration endOfColdWindow() {
+        return rounds().warmup().plus(rounds().length());
     }
 
     private Map<String, SystemFactory> systems() {
@@ -85,7 +95,7 @@ final class LightLoadComparison implements Callable<Integer> {
     /** Otherwise the first system would share the processors with the client's JIT compiler. */
     private void warmUpClient(Ensembles ensembles) throws Exception {
         ComparedSystem system = start(this::zooKeeper, ensembles);
-        Clients.loaded(system, ComparedWorkload.SET_1X1, loop -> Clients.pass(loop, WINDOW));
+        Clients.loaded(system, ComparedWorkload.SET_1X1, loop -> Clients.pass(loop, USUAL.length()));
         ensembles.close();
     }
 
@@ -98,9 +108,12 @@ final class LightLoadComparison implements Callable<Integer> {
     private Map<String, List<Run>> measureInBothOrders(Ensembles ensembles) throws Exception {
         List<Map.Entry<String, SystemFactory>> order = new ArrayList<>(systems().entrySet());
         Map<String, List<Run>> runs = new LinkedHashMap<>();
-        for (int pass = 0; pass < 2; pass++) {
+        for (int pass = 0; pass < rounds().count(); pass++) {
             for (Map.Entry<String, SystemFactory> system : order) {
                 Run run = measure(start(system.getValue(), ensembles));
+                if (ensembles.lostAuditRecords() > 0) {
+                    throw new IllegalStateException(system.getKey() + " has saved work by losing audit records");
+                }
                 ensembles.close();
                 Ensembles.report(system.getKey() + ": " + run);
                 runs.computeIfAbsent(system.getKey(), name -> new ArrayList<>()).add(run);
@@ -112,14 +125,15 @@ final class LightLoadComparison implements Callable<Integer> {
 
     private Run measure(ComparedSystem system) throws Exception {
         String leader = system.leader();
-        Duration untilWarm = options.first().minus(WINDOW.multipliedBy(2));
+        Duration untilWarm = options.first().minus(endOfColdWindow());
+        Duration window = rounds().length();
         List<Figures> windows = Clients.loaded(
                 system,
                 ComparedWorkload.SET_1X1,
                 loop -> List.of(
-                        Figures.of(loop.measure(WINDOW, WINDOW, system::cpu, rate -> {})),
-                        Figures.of(loop.measure(untilWarm, WINDOW, system::cpu, rate -> {}))));
-        if (windows.stream().anyMatch(window -> window.failures() > 0)) {
+                        Figures.of(loop.measure(rounds().warmup(), window, system::cpu, rate -> {})),
+                        Figures.of(loop.measure(untilWarm, window, system::cpu, rate -> {}))));
+        if (windows.stream().anyMatch(figures -> figures.failures() > 0)) {
             throw new IllegalStateException(system.name() + " has failed writes: " + windows);
         }
         Deadline.after(SETTLING).pause(SETTLING);
@@ -144,7 +158,7 @@ final class LightLoadComparison implements Callable<Integer> {
         MarkdownTable table = new MarkdownTable(1, head);
         String warm = "after " + Rounds.seconds(options.first());
         table.add(row(
-                "writes/s after " + Rounds.seconds(WINDOW),
+                "writes/s after " + Rounds.seconds(rounds().warmup()),
                 runs,
                 run -> run.cold().rate()));
         table.add(row("writes/s " + warm, runs, run -> run.warm().rate()));
@@ -153,7 +167,9 @@ final class LightLoadComparison implements Callable<Integer> {
                 runs,
                 run -> run.warm().membersCpuMicros()));
         table.add(row("then idle: CPU per member, ms/s", runs, Run::idleMs));
-        return table + "\nTwo runs, in opposite orders, with windows of " + Rounds.seconds(WINDOW) + ".";
+        return table
+                + "\n%d rounds, in alternating order, with windows of %s."
+                        .formatted(rounds().count(), Rounds.seconds(rounds().length()));
     }
 
     private static List<String> row(String label, Map<String, List<Run>> runs, ToDoubleFunction<Run> figure) {
