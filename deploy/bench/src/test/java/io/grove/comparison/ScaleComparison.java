@@ -33,6 +33,7 @@ final class ScaleComparison implements Callable<Integer> {
     private static final int COMMAND_RUNS = 11;
     private static final int ROUNDS = 5;
     private static final long WARMING_TIMES = 6;
+    private static final long SETTLING_TIMES = 4;
     private static final double MB = 1e6;
 
     @Option(names = "--grove", required = true)
@@ -192,10 +193,14 @@ final class ScaleComparison implements Callable<Integer> {
         return count * 1e9 / begun.elapsed().toNanos();
     }
 
-    /** Returns the members' total idle CPU use in percent of a core, after a pause in which JVMs finish compiling. */
+    /**
+     * Returns the members' total idle CPU use in percent of a core, after a pause in which the JVMs finish compiling
+     * and Grove shrinks its heap.
+     */
     private double idleCpu(ComparedSystem system) throws Exception {
         Duration calm = Duration.ofSeconds(seconds);
-        Deadline.after(calm).pause(calm);
+        Duration settling = calm.multipliedBy(SETTLING_TIMES);
+        Deadline.after(settling).pause(settling);
         Duration before = allCpu(system);
         Deadline.after(calm).pause(calm);
         return 100.0 * allCpu(system).minus(before).toMillis() / calm.toMillis();
