@@ -84,7 +84,7 @@ class Machines:
 
     def _connect_zones(self) -> subprocess.Popen[bytes]:
         run = self._run
-        source = REPOSITORY / "deploy/chaos/src/main/resources/io/grove/deploy/chaos/delay.c"
+        source = REPOSITORY / "deploy/chaos/src/main/resources/io/grove/deploy/chaos/environment/delay.c"
         run.call(["cc", "-O2", "-o", "delay", source])
         Path("/proc/sys/net/ipv4/ip_forward").write_text("1")
         delay = subprocess.Popen([run.directory / "delay"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0)

@@ -12,13 +12,15 @@ import java.util.Objects;
 
 /** Delays the packets between members, with one process of {@code delay.c} in each network namespace. */
 final class Delays implements AutoCloseable {
+    private static final String SOURCE = "delay.c";
+
     private final List<Process> relays = new ArrayList<>();
 
     /** Gives each pair of members this round-trip time, and up to as much again as jitter. */
     void start(Network network, int roundTripMs, Path directory) throws EnsembleException {
         String process = directory.resolve("delay").toString();
-        try (InputStream source = Objects.requireNonNull(Delays.class.getResourceAsStream("delay.c"))) {
-            Tool.feed(new String(source.readAllBytes(), UTF_8), "cc", "-O2", "-o", process, "-x", "c", "-");
+        try {
+            Tool.feed(relaySource(), "cc", "-O2", "-o", process, "-x", "c", "-");
             for (String id : network.ids()) {
                 Process relay = network.around(id, new ProcessBuilder(process))
                         .redirectErrorStream(true)
@@ -35,6 +37,13 @@ final class Delays implements AutoCloseable {
             }
         } catch (IOException e) {
             throw new EnsembleException("packets cannot be delayed: " + e.getMessage());
+        }
+    }
+
+    /** Returns the relay's C source code. */
+    static String relaySource() throws IOException {
+        try (InputStream source = Objects.requireNonNull(Delays.class.getResourceAsStream(SOURCE), SOURCE)) {
+            return new String(source.readAllBytes(), UTF_8);
         }
     }
 
