@@ -3,6 +3,7 @@ package io.grove.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.grove.cli.thread.DaemonThreads;
 import io.grove.client.fake.FakeEnsemble;
 import io.grove.client.fake.FakeGrpcMembers;
 import java.io.PrintWriter;
@@ -174,7 +175,8 @@ class GroveCliTest {
         StringWriter events = new StringWriter();
         StringWriter remarks = new StringWriter();
         CompletableFuture<Integer> watching = CompletableFuture.supplyAsync(
-                () -> execute(GroveCli.commandLine(), events, remarks, "watch", "/app", "--recursive", "--count", "2"));
+                () -> execute(GroveCli.commandLine(), events, remarks, "watch", "/app", "--recursive", "--count", "2"),
+                DaemonThreads.named("watching"));
         await().until(() -> remarks.toString().startsWith("watching /app; Ctrl-C ends it"));
 
         run("set", "/app/b", "x");
@@ -192,7 +194,8 @@ class GroveCliTest {
     void anEphemeralIsHeldUntilItsSessionEnds() throws Exception {
         StringWriter path = new StringWriter();
         CompletableFuture<Integer> holding = CompletableFuture.supplyAsync(
-                () -> execute(GroveCli.commandLine(), path, new StringWriter(), "create", "-e", "/app/e", "x"));
+                () -> execute(GroveCli.commandLine(), path, new StringWriter(), "create", "-e", "/app/e", "x"),
+                DaemonThreads.named("holding"));
         await().until(() -> path.toString().startsWith("/app/e"));
         assertThat(run("ls", "-l", "/app")).isZero();
         String owner = Pattern.compile("ephemeral +0 +1 +0 +(\\d+)")
@@ -212,8 +215,9 @@ class GroveCliTest {
     void aTerminatedProcessClosesItsSessionFirst() throws Exception {
         CompletableFuture<Thread> hook = new CompletableFuture<>();
         StringWriter path = new StringWriter();
-        CompletableFuture<Integer> holding = CompletableFuture.supplyAsync(() ->
-                execute(GroveCli.commandLine(hook::complete), path, new StringWriter(), "create", "-e", "/app/e"));
+        CompletableFuture<Integer> holding = CompletableFuture.supplyAsync(
+                () -> execute(GroveCli.commandLine(hook::complete), path, new StringWriter(), "create", "-e", "/app/e"),
+                DaemonThreads.named("holding"));
         Thread shutdown = hook.get(20, TimeUnit.SECONDS);
         assertThat(run("stat", "/app/e")).isZero();
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grove.cli.context.Reachability.ConnectionRefused;
+import io.grove.cli.thread.DaemonThreads;
 import io.grove.client.MemberAddress;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -71,8 +72,8 @@ class ReachabilityTest {
 
     @Test
     void waitEndsWhenAMemberStartsListening() throws Exception {
-        CompletableFuture<Void> waiting =
-                CompletableFuture.runAsync(() -> Reachability.require(List.of(rejecting), Duration.ofMinutes(1)));
+        CompletableFuture<Void> waiting = CompletableFuture.runAsync(
+                () -> Reachability.require(List.of(rejecting), Duration.ofMinutes(1)), DaemonThreads.named("waiting"));
         try (ServerSocket server = new ServerSocket()) {
             server.setOption(StandardSocketOptions.SO_REUSEPORT, true);
             server.bind(new InetSocketAddress(LOOPBACK, rejecting.port()));

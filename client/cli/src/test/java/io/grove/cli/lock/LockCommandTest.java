@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.grove.Grove;
 import io.grove.cli.GroveCli;
+import io.grove.cli.thread.DaemonThreads;
 import io.grove.client.ClientConfig;
 import io.grove.client.DeleteOptions;
 import io.grove.client.GroveClient;
@@ -69,7 +70,7 @@ class LockCommandTest {
     }
 
     private CompletableFuture<Integer> running(String command, String... rest) {
-        return CompletableFuture.supplyAsync(() -> run(command, rest));
+        return CompletableFuture.supplyAsync(() -> run(command, rest), DaemonThreads.named("command"));
     }
 
     private String script(String text) {

@@ -3,6 +3,7 @@ package io.grove.cli.program;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.grove.cli.thread.DaemonThreads;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -74,13 +75,15 @@ class LeaseGuardTest {
     private CompletableFuture<OptionalInt> run(String script) throws Exception {
         job = Job.start(List.of("sh", "-c", script, "sh", file.toString()), Map.of(), outlived::complete);
         LeaseGuard guard = new LeaseGuard(() -> remaining, over, GRACE, LAST);
-        CompletableFuture<OptionalInt> outcome = CompletableFuture.supplyAsync(() -> {
-            try {
-                return guard.await(job);
-            } catch (InterruptedException e) {
-                throw new IllegalStateException(e);
-            }
-        });
+        CompletableFuture<OptionalInt> outcome = CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return guard.await(job);
+                    } catch (InterruptedException e) {
+                        throw new IllegalStateException(e);
+                    }
+                },
+                DaemonThreads.named("guard"));
         await().atMost(SOON).until(() -> written().startsWith("begun"));
         return outcome;
     }

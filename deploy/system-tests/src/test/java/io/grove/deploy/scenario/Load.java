@@ -40,7 +40,7 @@ final class Load {
 
     /** Sends batches of the request until {@code work} is done, then one more batch. Returns the number of requests. */
     int during(Runnable work) {
-        CompletableFuture<Void> done = CompletableFuture.runAsync(work);
+        CompletableFuture<Void> done = CompletableFuture.runAsync(work, task -> new Thread(task, "work").start());
         int times = 0;
         boolean isLast;
         do {
