@@ -34,13 +34,17 @@ _SUBJECTS = {
 
 
 def accelerate(rules: str) -> str:
-    """Shorten the rules' waiting times, ranges and forecasts. Thresholds stay."""
+    """Shorten the rules' waiting times, ranges, forecasts and limits on a follower's silence. Other thresholds stay."""
 
     def shorter(match: re.Match[str]) -> str:
         return f"{match[1]}{max(_SHORTEST_SECONDS, int(match[2]) * _UNIT_SECONDS[match[3]] // _SPEED)}s"
 
+    def divided(match: re.Match[str]) -> str:
+        return f"{match[1]}{int(match[2]) // _SPEED}"
+
     rules = re.sub(r"(for: |\[|offset )(\d+)([mhd])\b", shorter, rules)
-    return re.sub(r"(predict_linear\(.*?\], )(\d+)", lambda match: f"{match[1]}{int(match[2]) // _SPEED}", rules)
+    rules = re.sub(r"(grove_raft_follower_silence_seconds\)? > )(\d+)", divided, rules)
+    return re.sub(r"(predict_linear\(.*?\], )(\d+)", divided, rules)
 
 
 def memories(rules: str) -> dict[str, int]:

@@ -84,7 +84,7 @@ def cut_zone(site: Installation, random: Random) -> None:
     """Cut off a zone for longer than a session lasts, while an application there holds its lock."""
     zone = random.choice(ZONES)
     site.run.say(f"  zone {zone} is cut off")
-    with site.alerts.causing(*_MEMBER_LOST):
+    with site.alerts.causing("GroveLinkBroken", *_MEMBER_LOST):
         with site.applications.holding(random.choice(_HOLDERS[zone])):
             site.machines.cut(zone)
             began = time.monotonic()
@@ -125,7 +125,8 @@ def expire_certificate(site: Installation, random: Random) -> None:
     host = random.choice(_CERTIFICATE_HOSTS)
     site.run.say(f"  the certificate of {host.name} expires")
     alert = f"GroveCertificateEnds for {host.name}"
-    with site.alerts.causing(alert, *_MEMBER_LOST):
+    # Existing Raft connections survive the expiry, but new ones fail.
+    with site.alerts.causing(alert, "GroveLinkBroken", *_MEMBER_LOST):
         site.certificates.expire_soon(host, _CERTIFICATE_SECONDS)
         site.alerts.expect(alert)
         site.alerts.expect("GroveMemberDown")

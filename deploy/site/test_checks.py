@@ -75,4 +75,5 @@ def test_accelerate_shortens_every_duration_in_the_shipped_alerts() -> None:
     rules = accelerate((REPOSITORY / "deploy/monitoring/alerts.yaml").read_text())
     assert not re.findall(r"\b\d+[mhd]\b", rules)
     assert "[360s], 1440)" in rules
+    assert re.findall(r"silence_seconds\)? > (\d+)", rules) == ["1", "1"]
     assert memories(rules)["GroveSnapshotFails"] == 30
