@@ -259,8 +259,12 @@ final class StreamEndpointTest extends EndpointKit {
         addWatch(103, "/", WatchMode.WATCH_MODE_PERSISTENT_RECURSIVE);
         endpoint().ask(Asks.set(top(), "1"));
 
-        assertThat(eventsSoFar()).hasSize(1);
-        assertThat(eventsSoFar().get(0).getWatchIdsList()).containsExactlyInAnyOrder(101L, 102L, 103L);
+        // The watch on the root also reports the expiry of other tests' ephemerals.
+        List<WatchEvent> events = eventsSoFar().stream()
+                .filter(event -> event.getPath().equals(top()))
+                .toList();
+        assertThat(events).hasSize(1);
+        assertThat(events.get(0).getWatchIdsList()).containsExactlyInAnyOrder(101L, 102L, 103L);
     }
 
     @Test
