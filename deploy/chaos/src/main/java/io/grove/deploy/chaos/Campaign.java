@@ -82,11 +82,13 @@ final class Campaign implements AutoCloseable {
 
     /**
      * The members' settings. {@code disk.stall.max} is lowered only for short disk stalls, because the limit on write
-     * outages must hold with its default too.
+     * outages must hold with its default too. Slow disks also keep the default, or their syncs would count as stalls.
      */
     private static List<String> flags(Plan plan) {
         String snapshots = "--snapshot.entries=" + SNAPSHOT_ENTRIES;
-        return plan.themes().contains(Theme.STALL) ? List.of(snapshots, "--disk.stall.max=2s") : List.of(snapshots);
+        boolean isLowered =
+                plan.themes().contains(Theme.STALL) && !plan.themes().contains(Theme.SLOW_DISK);
+        return isLowered ? List.of(snapshots, "--disk.stall.max=2s") : List.of(snapshots);
     }
 
     /** Runs all rounds. */
@@ -125,6 +127,7 @@ final class Campaign implements AutoCloseable {
                 members,
                 nemesis,
                 themes,
+                equipment.roundTripMax(),
                 acknowledgements,
                 random,
                 what -> progressLog.accept("  " + what));

@@ -37,8 +37,8 @@ import picocli.CommandLine.Option;
                     + " clients work: rounds with one kind of fault, then one with all, again and again. The results of"
                     + " the clients are recorded, and checked after each round. Stops at the first violation.",
             "While a fault leaves a majority of voters intact, write outages must stay within the guaranteed bound.",
-            "Some faults need root, loop devices, xfsprogs, iproute2, nftables or libfaketime, and are left out"
-                    + " without."
+            "Some faults need root, loop devices, xfsprogs, iproute2, nftables, libfaketime or a C compiler, and are"
+                    + " left out without."
         },
         footer = {"", "Exit codes: 0 every promise held, 1 one did not (history and logs are kept), 2 usage."})
 public final class ChaosCommand implements Callable<Integer> {
@@ -76,7 +76,8 @@ public final class ChaosCommand implements Callable<Integer> {
             paramLabel = "LIST",
             split = ",",
             description = "Of restart, kill, power, crash, pause, partition, loss, connections, mtu, bandwidth, link,"
-                    + " clock, disk, stall, leader-stall, catch-up, flap, session, members. Default: all")
+                    + " clock, disk, stall, leader-stall, catch-up, flap, session, members, slow-disk. Default: all"
+                    + " but slow-disk")
     private List<String> faults = List.of();
 
     @Option(
@@ -119,7 +120,8 @@ public final class ChaosCommand implements Callable<Integer> {
             return USAGE;
         }
         if (themes.isEmpty()) {
-            themes = EnumSet.complementOf(EnumSet.of(Theme.MIXED));
+            // Slow disks accompany half of the other faults and prolong them, so far fewer of those would be tested.
+            themes = EnumSet.complementOf(EnumSet.of(Theme.MIXED, Theme.SLOW_DISK));
         }
         return run(themes);
     }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Compares the write outage during one fault, or two simultaneous faults, with the {@link WriteBound}. A member belongs
+ * Compares the write outage during one or more simultaneous faults with the {@link WriteBound}. A member belongs
  * to the intact majority if no fault impairs it, and it had recovered from the previous fault. Times are values of
  * {@link System#nanoTime}.
  */
@@ -37,15 +37,19 @@ final class LivenessCheck {
 
     /**
      * The longest allowed write outage for faults that began at {@code nanos}, given when each member's process
-     * started.
+     * started, and the longest round trip between members.
      */
-    Duration bound(List<Nemesis.Harm> harms, Map<String, Long> startNanos, long nanos) {
+    Duration bound(List<Nemesis.Harm> harms, Map<String, Long> startNanos, Duration roundTrip, long nanos) {
+        Duration syncTime = harms.stream()
+                .map(Nemesis.Harm::syncTime)
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
         Duration transfer = harms.stream().map(Nemesis.Harm::transfer).reduce(Duration.ZERO, Duration::plus);
         boolean hasStartTimeout =
                 ids.stream().anyMatch(id -> hasStartTimeout(id, startNanos.getOrDefault(id, nanos), nanos));
         long impairing =
                 harms.stream().filter(harm -> !harm.impaired().isEmpty()).count();
-        return WriteBound.of(transfer, hasStartTimeout, impairing);
+        return WriteBound.of(syncTime, roundTrip, transfer, hasStartTimeout, impairing);
     }
 
     private boolean hasStartTimeout(String id, long startNanos, long nanos) {

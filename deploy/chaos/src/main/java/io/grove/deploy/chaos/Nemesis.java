@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 final class Nemesis {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int JUMP_SECONDS_MAX = 7200;
+    /** A generous limit on the consecutive syncs of a member's exit, or of its start and the next election. */
+    private static final int RESTART_SYNCS_MAX = 50;
 
     private final Members members;
     private final Equipment equipment;
@@ -34,6 +36,7 @@ final class Nemesis {
     private final Crashes crashes;
     private final PartialFaults partial;
     private final SlowCatchUp catchUp;
+    private final SlowDisks slowDisks;
 
     Nemesis(Members members, Equipment equipment, Random random) {
         this.reshuffle = new Reshuffle(members, equipment, random);
@@ -41,6 +44,7 @@ final class Nemesis {
         this.crashes = new Crashes(members, equipment, random);
         this.partial = new PartialFaults(members, equipment, random);
         this.catchUp = new SlowCatchUp(members, equipment, random);
+        this.slowDisks = new SlowDisks(members, equipment, random);
         this.members = members;
         this.equipment = equipment;
         this.random = random;
@@ -60,15 +64,21 @@ final class Nemesis {
      * @param impaired a set of members such that all the others can still exchange and sync log entries; all members if
      *     there is no such set
      * @param transfer the time for the data that the majority needs to cross a slow link
+     * @param syncTime how long the fault delays each sync of the slowest disk
      * @param cure reverts it
      */
-    record Harm(Theme theme, String what, List<String> impaired, Duration transfer, Cure cure) {
+    record Harm(Theme theme, String what, List<String> impaired, Duration transfer, Duration syncTime, Cure cure) {
         /** Copies the list. */
         Harm {
             impaired = List.copyOf(impaired);
         }
 
-        /** A fault that causes no slow transfer. */
+        /** A fault that slows no disk. */
+        Harm(Theme theme, String what, List<String> impaired, Duration transfer, Cure cure) {
+            this(theme, what, impaired, transfer, Duration.ZERO, cure);
+        }
+
+        /** A fault that slows no disk, and causes no slow transfer. */
         Harm(Theme theme, String what, List<String> impaired, Cure cure) {
             this(theme, what, impaired, Duration.ZERO, cure);
         }
@@ -78,6 +88,7 @@ final class Nemesis {
     Harm inject(Theme theme, Recorder recorder, List<Worker> workers)
             throws EnsembleException, InterruptedException, TimeoutException {
         return switch (theme) {
+            case SLOW_DISK -> slowDisks.begin();
             case KILL -> kill();
             case POWER -> power();
             case CRASH -> crashes.crashWhileStarting();
@@ -99,6 +110,11 @@ final class Nemesis {
             case MEMBERS -> reshuffle.begin(recorder);
             case MIXED -> throw new IllegalArgumentException("not a fault by itself");
         };
+    }
+
+    /** How long the slowest disk's syncs are delayed now. Any thread may ask. */
+    Duration syncTime() {
+        return slowDisks.syncTime();
     }
 
     private List<String> shuffled() {
@@ -266,9 +282,10 @@ final class Nemesis {
 
     private Harm restart() throws EnsembleException, InterruptedException, TimeoutException {
         List<String> ids = shuffled();
+        Duration syncs = syncTime().multipliedBy(RESTART_SYNCS_MAX);
         for (String id : ids) {
-            members.restart(id);
-            members.awaitReady(Deadline.after(TIMEOUT));
+            members.restart(id, syncs);
+            members.awaitReady(Deadline.after(TIMEOUT.plus(syncs)));
         }
         return new Harm(Theme.RESTART, "restarted " + ids, ids, () -> {});
     }

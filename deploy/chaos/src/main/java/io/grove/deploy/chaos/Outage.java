@@ -9,7 +9,7 @@ import java.util.List;
 /**
  * The longest time during a fault in which no member of an intact majority acknowledged a write.
  *
- * @param theme the kind of fault; {@link Theme#MIXED} for two faults at once
+ * @param theme the kind of fault; {@link Theme#MIXED} for several faults at once
  * @param majority the members that could exchange and sync log entries
  * @param length the duration of the outage
  * @param bound the longest outage that the guarantees allow for this fault

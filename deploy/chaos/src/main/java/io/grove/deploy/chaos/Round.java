@@ -59,6 +59,7 @@ final class Round {
     private final Members members;
     private final Nemesis nemesis;
     private final List<Theme> themes;
+    private final Duration roundTripMax;
     private final Random random;
     private final Consumer<String> progressLog;
     private final Recorder recorder = new Recorder();
@@ -77,16 +78,18 @@ final class Round {
             Members members,
             Nemesis nemesis,
             List<Theme> themes,
+            Duration roundTripMax,
             Acknowledgements acknowledgements,
             Random random,
             Consumer<String> progressLog) {
         this.acknowledgements = acknowledgements;
-        this.writeProber = new WriteProber(members, root + "-probe", acknowledgements);
+        this.writeProber = new WriteProber(members, root + "-probe", acknowledgements, nemesis::syncTime);
         this.space = new Workspace(root);
         this.members = members;
         this.replayCheck = new HistoryReplayCheck(members.ensemble());
         this.nemesis = nemesis;
         this.themes = List.copyOf(themes);
+        this.roundTripMax = roundTripMax;
         this.random = random;
         this.progressLog = progressLog;
     }
@@ -210,7 +213,7 @@ final class Round {
     private void observe(List<Nemesis.Harm> harms, LivenessCheck liveness, boolean isPartial)
             throws InterruptedException {
         long from = recorder.now();
-        Duration bound = liveness.bound(harms, members.startNanos(), from);
+        Duration bound = liveness.bound(harms, members.startNanos(), roundTripMax, from);
         if (isPartial) {
             Deadline.after(TIMEOUT).pause(bound.plus(BEYOND_BOUND));
         } else {
@@ -230,6 +233,10 @@ final class Round {
         Set<Theme> chosen = EnumSet.noneOf(Theme.class);
         while (chosen.size() < count) {
             chosen.add(themes.get(random.nextInt(themes.size())));
+        }
+        // Slow disks matter most during elections, and the draw above would seldom pair them with a leader's failure.
+        if (themes.contains(Theme.SLOW_DISK) && random.nextBoolean()) {
+            chosen.add(Theme.SLOW_DISK);
         }
         return chosen.stream()
                 .filter(Theme::isExclusive)

@@ -8,6 +8,8 @@ final class WriteBound {
     private static final Duration ELECTION_TIMEOUT_MAX = Duration.ofMillis(800);
 
     private static final int ELECTION_TIMEOUTS = 5;
+    private static final int SYNCS = 10;
+    private static final int ROUND_TRIPS = 6;
 
     // This factor and {@code START_EXTENSION_MAX} mirror how the server's StartupTimeouts lengthens the election
     // timeout after a start.
@@ -19,13 +21,20 @@ final class WriteBound {
     /**
      * The longest allowed write outage during simultaneous faults.
      *
+     * @param syncTime the slowest sync during the faults
+     * @param roundTrip the longest round trip between members, including jitter
      * @param transfer how long a slow link takes to carry the data that the majority needs
      * @param hasStartTimeout whether a member may still use its longer start-up election timeout
      * @param impairing the number of faults that impair a member. The bound starts again if such a member is elected
      */
-    static Duration of(Duration transfer, boolean hasStartTimeout, long impairing) {
-        return ELECTION_TIMEOUT_MAX
-                .multipliedBy(ELECTION_TIMEOUTS * Math.max(1, impairing) + (hasStartTimeout ? START_FACTOR : 0))
+    static Duration of(
+            Duration syncTime, Duration roundTrip, Duration transfer, boolean hasStartTimeout, long impairing) {
+        Duration perFault = ELECTION_TIMEOUT_MAX
+                .multipliedBy(ELECTION_TIMEOUTS)
+                .plus(syncTime.multipliedBy(SYNCS))
+                .plus(roundTrip.multipliedBy(ROUND_TRIPS));
+        return perFault.multipliedBy(Math.max(1, impairing))
+                .plus(ELECTION_TIMEOUT_MAX.multipliedBy(hasStartTimeout ? START_FACTOR : 0))
                 .plus(transfer);
     }
 

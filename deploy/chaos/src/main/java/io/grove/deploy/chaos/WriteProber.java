@@ -12,6 +12,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * A thread that keeps sending a small write to every member, and records the acknowledgements. It uses JSON calls,
@@ -19,9 +20,12 @@ import java.util.concurrent.TimeUnit;
  * writes are not part of the checked history.
  */
 final class WriteProber implements AutoCloseable {
-    private static final int PERIOD_MS = 100;
-    /** The timeout of each write. It limits the number of writes in flight, each of which needs a connection. */
+    /** The timeout of each write while the disks are fast. */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    /** Slow disks extend the timeout by this many syncs, because a write that times out would count as an outage. */
+    private static final int TIMEOUT_SYNCS = 5;
+    /** The writes to each member per timeout. This limits the writes in flight, each of which needs a connection. */
+    private static final int WRITES_PER_TIMEOUT = 30;
 
     private static final int OK = 200;
     private static final HttpClient HTTP = HttpClient.newBuilder()
@@ -32,12 +36,14 @@ final class WriteProber implements AutoCloseable {
     private final Members members;
     private final String path;
     private final Acknowledgements acknowledgements;
+    private final Supplier<Duration> syncTime;
     private final Thread thread = new Thread(this::run, "write-prober");
 
-    WriteProber(Members members, String path, Acknowledgements acknowledgements) {
+    WriteProber(Members members, String path, Acknowledgements acknowledgements, Supplier<Duration> syncTime) {
         this.members = members;
         this.path = path;
         this.acknowledgements = acknowledgements;
+        this.syncTime = syncTime;
         thread.setDaemon(true);
     }
 
@@ -52,19 +58,20 @@ final class WriteProber implements AutoCloseable {
     private void run() {
         try {
             while (true) {
-                members.ensemble().layout().members().forEach(this::write);
-                TimeUnit.MILLISECONDS.sleep(PERIOD_MS);
+                Duration timeout = TIMEOUT.plus(syncTime.get().multipliedBy(TIMEOUT_SYNCS));
+                members.ensemble().layout().members().forEach(member -> write(member, timeout));
+                TimeUnit.MILLISECONDS.sleep(timeout.toMillis() / WRITES_PER_TIMEOUT);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void write(MemberPorts member) {
+    private void write(MemberPorts member, Duration timeout) {
         URI uri = URI.create("http://%s:%d/grove.v1.TreeService/Set".formatted(member.host(), member.client()));
         HttpRequest request = HttpRequest.newBuilder(uri)
                 .header("Content-Type", "application/json")
-                .timeout(TIMEOUT)
+                .timeout(timeout)
                 .POST(HttpRequest.BodyPublishers.ofString("{\"path\":\"" + path + "\"}"))
                 .build();
         CompletableFuture<Void> unused = HTTP.sendAsync(request, HttpResponse.BodyHandlers.discarding())

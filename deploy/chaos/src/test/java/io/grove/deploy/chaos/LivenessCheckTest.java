@@ -83,25 +83,57 @@ class LivenessCheckTest {
     void aTransferExtendsTheBound() {
         Harm harm = new Harm(Theme.CATCH_UP, "slow link", List.of(), Duration.ofSeconds(7), () -> {});
 
-        assertThat(check().bound(List.of(harm), STARTS, nanos(100))).isEqualTo(Duration.ofSeconds(11));
+        assertThat(check().bound(List.of(harm), STARTS, Duration.ZERO, nanos(100)))
+                .isEqualTo(Duration.ofSeconds(11));
     }
 
     @Test
     void aRestartExtendsTheBoundUntilTheStartTimeoutEnds() {
         List<Harm> harms = List.of(impairing("m1"));
         Map<String, Long> starts = Map.of("m1", 0L, "m2", 0L, "m3", nanos(90));
-        assertThat(check().bound(harms, starts, nanos(100))).isEqualTo(Duration.ofSeconds(8));
+        assertThat(check().bound(harms, starts, Duration.ZERO, nanos(100))).isEqualTo(Duration.ofSeconds(8));
 
         acknowledge("m3", 93);
 
-        assertThat(check().bound(harms, starts, nanos(107))).isEqualTo(Duration.ofSeconds(8));
-        assertThat(check().bound(harms, starts, nanos(109))).isEqualTo(Duration.ofSeconds(4));
+        assertThat(check().bound(harms, starts, Duration.ZERO, nanos(107))).isEqualTo(Duration.ofSeconds(8));
+        assertThat(check().bound(harms, starts, Duration.ZERO, nanos(109))).isEqualTo(Duration.ofSeconds(4));
+    }
+
+    @Test
+    void slowDisksExtendTheBoundAndLeaveTheMajorityIntact() {
+        acknowledge("m1", 106.9);
+
+        Outage outage = outage(slowDisks(300), impairing("m3")).orElseThrow();
+
+        assertThat(outage.majority()).containsExactly("m1", "m2");
+        assertThat(outage.bound()).isEqualTo(Duration.ofSeconds(7));
+        assertThat(outage.exceedsBound()).isFalse();
+        assertThat(outage(slowDisks(280), impairing("m3")).orElseThrow().exceedsBound())
+                .isTrue();
+    }
+
+    @Test
+    void roundTripsExtendTheBound() {
+        assertThat(check().bound(List.of(impairing("m3")), STARTS, Duration.ofMillis(80), nanos(100)))
+                .isEqualTo(Duration.ofMillis(4_480));
+    }
+
+    @Test
+    void aSecondImpairedMemberRepeatsTheSyncsAndRoundTrips() {
+        List<Harm> harms = List.of(slowDisks(100), impairing("m1"), impairing("m2"));
+
+        assertThat(check().bound(harms, STARTS, Duration.ofMillis(50), nanos(100)))
+                .isEqualTo(Duration.ofMillis(2 * 5_300));
+    }
+
+    private static Harm slowDisks(int syncMs) {
+        return new Harm(Theme.SLOW_DISK, "slow syncs", List.of(), Duration.ZERO, Duration.ofMillis(syncMs), () -> {});
     }
 
     private Optional<Outage> outage(Harm... faults) {
         List<Harm> harms = List.of(faults);
         LivenessCheck check = check();
-        return check.outage(harms, check.bound(harms, STARTS, nanos(100)), nanos(100), nanos(110));
+        return check.outage(harms, check.bound(harms, STARTS, Duration.ZERO, nanos(100)), nanos(100), nanos(110));
     }
 
     private LivenessCheck check() {

@@ -5,6 +5,7 @@ import io.grove.ensemble.EnsembleLayout;
 import io.grove.ensemble.MemberEnvironment;
 import io.grove.ensemble.MemberPorts;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
@@ -37,14 +38,22 @@ public final class Equipment implements AutoCloseable {
     private final int initialMembers;
     private final @Nullable Network network;
     private final @Nullable Clocks clocks;
+    private final @Nullable SlowSyncs slowSyncs;
     private final Delays delays = new Delays();
     private @Nullable Disks disks;
+    private Duration roundTripMax = Duration.ZERO;
 
-    private Equipment(EnsembleLayout layout, int initialMembers, @Nullable Network network, @Nullable Clocks clocks) {
+    private Equipment(
+            EnsembleLayout layout,
+            int initialMembers,
+            @Nullable Network network,
+            @Nullable Clocks clocks,
+            @Nullable SlowSyncs slowSyncs) {
         this.layout = layout;
         this.initialMembers = initialMembers;
         this.network = network;
         this.clocks = clocks;
+        this.slowSyncs = slowSyncs;
     }
 
     /** The requested faults that are impossible on this machine. */
@@ -61,6 +70,9 @@ public final class Equipment implements AutoCloseable {
         if (Clocks.in(Path.of("/")).isEmpty()) {
             missing.add(Theme.CLOCK);
         }
+        if (!SlowSyncs.arePossible()) {
+            missing.add(Theme.SLOW_DISK);
+        }
         missing.retainAll(wanted);
         return missing;
     }
@@ -72,6 +84,7 @@ public final class Equipment implements AutoCloseable {
                 "root, ip and tc of iproute2, and nft of nftables";
             case DISK, STALL, LEADER_STALL, POWER ->
                 "root, loop devices, mount, mkfs.ext4, fsfreeze, fallocate and perl";
+            case SLOW_DISK -> "a C compiler, cc";
             case CLOCK -> "libfaketime";
             case KILL, CRASH, PAUSE, RESTART, FLAP, SESSION, MEMBERS, MIXED -> "nothing";
         };
@@ -87,6 +100,8 @@ public final class Equipment implements AutoCloseable {
             throws EnsembleException {
         int all = members + (themes.contains(Theme.MEMBERS) ? SPARES : 0);
         List<String> ids = IntStream.rangeClosed(1, all).mapToObj(i -> "m" + i).toList();
+        // This comes before the network, which a failed compilation would leave behind.
+        SlowSyncs slowSyncs = themes.contains(Theme.SLOW_DISK) ? SlowSyncs.in(directory.resolve("syncs")) : null;
         Network network = isNetwork(themes, mayHaveNetwork) ? Network.create(ids) : null;
         EnsembleLayout layout = network == null
                 ? EnsembleLayout.atFreePorts(directory, all)
@@ -94,7 +109,7 @@ public final class Equipment implements AutoCloseable {
         Clocks clocks = themes.contains(Theme.CLOCK)
                 ? Clocks.in(directory.resolve("clocks")).orElse(null)
                 : null;
-        return new Equipment(layout, members, network, clocks);
+        return new Equipment(layout, members, network, clocks, slowSyncs);
     }
 
     /** Gives each member its own disk if these faults need it, before its first start. */
@@ -108,7 +123,13 @@ public final class Equipment implements AutoCloseable {
     public void delayPackets(int roundTripMs) throws EnsembleException {
         if (roundTripMs > 0) {
             delays.start(network(), roundTripMs, layout.directory());
+            roundTripMax = Duration.ofMillis(2L * roundTripMs);
         }
+    }
+
+    /** The longest round trip between members. Jitter adds up to as much again as the configured time. */
+    public Duration roundTripMax() {
+        return roundTripMax;
     }
 
     /** The initial members. */
@@ -124,9 +145,10 @@ public final class Equipment implements AutoCloseable {
     /** The environment of the members. */
     public MemberEnvironment environment() {
         return (id, member) -> {
-            // Sets the clock's environment variables first; the network wrapper command must pass them on.
+            // The clocks replace LD_PRELOAD, and the slow syncs add to it. The network's wrapper command passes it on.
             ProcessBuilder timed = clocks == null ? member : clocks.around(id, member);
-            return network == null ? timed : network.around(id, timed);
+            ProcessBuilder slowed = slowSyncs == null ? timed : slowSyncs.around(id, timed);
+            return network == null ? slowed : network.around(id, slowed);
         };
     }
 
@@ -141,6 +163,10 @@ public final class Equipment implements AutoCloseable {
 
     public Clocks clocks() {
         return Objects.requireNonNull(clocks, "no fault of the clock was announced");
+    }
+
+    public SlowSyncs slowSyncs() {
+        return Objects.requireNonNull(slowSyncs, "no slow disk was announced");
     }
 
     /** Whether each member has a disk of its own. */

@@ -171,14 +171,15 @@ public final class Members implements AutoCloseable {
         }
     }
 
-    /** Sends SIGTERM and starts the member again. */
-    public void restart(String id) throws InterruptedException, EnsembleException, TimeoutException {
+    /** Sends SIGTERM and starts the member again. It may take {@code extra} longer than usual to exit. */
+    public void restart(String id, Duration extra) throws InterruptedException, EnsembleException, TimeoutException {
+        Duration timeout = STOP_TIMEOUT.plus(extra);
         synchronized (this) {
             down.add(id);
             ensemble.process(id).terminate();
         }
-        if (!ensemble.process(id).awaitExit(Deadline.after(STOP_TIMEOUT))) {
-            throw new TimeoutException(id + " did not end within " + STOP_TIMEOUT.toSeconds() + " s of SIGTERM");
+        if (!ensemble.process(id).awaitExit(Deadline.after(timeout))) {
+            throw new TimeoutException(id + " did not end within " + timeout.toSeconds() + " s of SIGTERM");
         }
         start(List.of(id));
     }

@@ -7,6 +7,8 @@ import java.util.Locale;
  * because a restart waits for all members, and a killed process does not end while its disk stalls.
  */
 public enum Theme {
+    /** Syncs that take up to seconds. This fault is injected first, so that the other faults meet slow disks. */
+    SLOW_DISK("slow disk"),
     /** Stops and starts all members, one after the other. */
     RESTART("rolling restart"),
     /** Sends SIGKILL to one member, the leader, a majority, or all. */
@@ -72,7 +74,12 @@ public enum Theme {
      * outage ({@code WriteBound}).
      */
     public boolean isPartial() {
-        return this == CONNECTIONS || this == MTU || this == BANDWIDTH || this == LINK || isExclusive();
+        return this == SLOW_DISK
+                || this == CONNECTIONS
+                || this == MTU
+                || this == BANDWIDTH
+                || this == LINK
+                || isExclusive();
     }
 
     /** Whether this fault is never combined with another, because it needs running members and writable disks. */
