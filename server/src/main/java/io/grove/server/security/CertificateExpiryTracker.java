@@ -1,7 +1,7 @@
 package io.grove.server.security;
 
+import io.grove.api.internal.pem.TrustedCas;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,14 +15,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Tracks when a member's certificates expire, and warns in advance, once a day. It considers the member's own chain,
- * the CA that has signed the chain, and the trusted CA that expires last. Other trusted CAs are ignored, because an old
- * CA may stay in the file beside its successor. Thread-safe.
+ * and the trusted CAs that {@link TrustedCas#needed} selects. Thread-safe.
  */
 final class CertificateExpiryTracker {
     private static final Logger LOG = LoggerFactory.getLogger("io.grove.server.security.CertificateEnds");
     private static final Duration WARNED_BEFORE = Duration.ofDays(30);
     private static final Duration WARNED_AGAIN = Duration.ofDays(1);
-    private static final Comparator<X509Certificate> BY_END = Comparator.comparing(X509Certificate::getNotAfter);
 
     private final Map<Object, List<End>> ends = new HashMap<>();
     private Instant nextWarning = Instant.MIN;
@@ -43,28 +41,11 @@ final class CertificateExpiryTracker {
         material.chain().forEach(certificate -> found.add(new End(files.certificate(), certificate)));
         Path trust = files.trust();
         if (trust != null) {
-            material.trusted().stream().max(BY_END).ifPresent(last -> found.add(new End(trust, last)));
-            X509Certificate top = material.chain().get(material.chain().size() - 1);
-            // A CA that was renewed with its old key is in the file twice, and either certificate verifies the chain.
-            material.trusted().stream()
-                    .filter(authority -> hasSigned(authority, top))
-                    .max(BY_END)
-                    .ifPresent(signer -> found.add(new End(trust, signer)));
+            TrustedCas.needed(material.trusted(), material.chain())
+                    .forEach(authority -> found.add(new End(trust, authority)));
         }
         ends.put(user, found);
         nextWarning = Instant.MIN;
-    }
-
-    private static boolean hasSigned(X509Certificate authority, X509Certificate certificate) {
-        if (!authority.getSubjectX500Principal().equals(certificate.getIssuerX500Principal())) {
-            return false;
-        }
-        try {
-            certificate.verify(authority.getPublicKey());
-            return true;
-        } catch (GeneralSecurityException otherKey) {
-            return false;
-        }
     }
 
     /** All tracked certificates, the earliest expiry first. */
