@@ -13,6 +13,7 @@ import io.grove.client.ClientConfig;
 import io.grove.client.GroveException;
 import io.grove.client.MemberAddress;
 import io.grove.client.internal.transport.Channels;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -35,12 +36,16 @@ public final class EnsembleChecks {
     private final Predicate<String> verifiesData;
     private final Diagnosis diagnosis;
 
+    /** These never prevent stopping a member, because the members do not depend on the caller's files. */
+    private final List<Finding> callerFindings;
+
     /**
      * Queries in parallel all members that responded to the survey, each with the request timeout.
      * @param verifiesData selects, by ID, the members that also verify their data checksums
      */
     public EnsembleChecks(EnsembleSurvey survey, ClientConfig config, Predicate<String> verifiesData) {
         this.verifiesData = verifiesData;
+        this.callerFindings = CallerCertificates.findings(config.tls(), Instant.now());
         Map<String, CompletableFuture<GetStatusResponse>> asked = new LinkedHashMap<>();
         List<Runnable> closers = new ArrayList<>();
         try {
@@ -125,6 +130,7 @@ public final class EnsembleChecks {
                         diagnosis.findings().stream(),
                         failures.values().stream(),
                         unverified,
+                        callerFindings.stream(),
                         diagnosis.uncheckedVersions(responses.keySet()).stream())
                 .flatMap(findings -> findings)
                 .sorted(Comparator.comparing(Finding::severity))

@@ -10,6 +10,7 @@ import io.grove.api.v1.LimitReached;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -106,11 +107,11 @@ final class MemberRules {
     private void certificates() {
         List<CertificateExpiry> named = status.getChecks().getCertificatesList();
         if (named.isEmpty() && health.hasCertificateRemaining()) {
-            expiry("a certificate that", health.getCertificateRemaining(), new Next("grove certs renew", false));
+            addExpiry("a certificate that", health.getCertificateRemaining(), new Next("grove certs renew", false));
         }
         for (CertificateExpiry certificate : named) {
             String renewal = certificate.getCa() ? "grove certs authority renew" : "grove certs renew " + id;
-            expiry(
+            addExpiry(
                     (certificate.getCa() ? "a CA certificate, " : "a certificate, ") + certificate.getSubject()
                             + ", that",
                     certificate.getRemaining(),
@@ -118,12 +119,18 @@ final class MemberRules {
         }
     }
 
-    private void expiry(String certificate, Duration remaining, Next next) {
-        if (remaining.getSeconds() < CERTIFICATE_DAYS_MIN * DAY_SECONDS) {
-            boolean hasEnded = remaining.getSeconds() < 0 || remaining.getNanos() < 0;
-            String when = hasEnded ? " has expired" : " expires in " + text(remaining);
-            add("GroveCertificateEnds", "has " + certificate + when, next);
+    private void addExpiry(String certificate, Duration remaining, Next next) {
+        expiry(id + " has " + certificate, remaining, next).ifPresent(findings::add);
+    }
+
+    /** The warning for a certificate that expires soon or has expired. {@code certificate} begins the sentence. */
+    static Optional<Finding> expiry(String certificate, Duration remaining, Next next) {
+        if (remaining.getSeconds() >= CERTIFICATE_DAYS_MIN * DAY_SECONDS) {
+            return Optional.empty();
         }
+        boolean hasEnded = remaining.getSeconds() < 0 || remaining.getNanos() < 0;
+        String when = hasEnded ? " has expired" : " expires in " + text(remaining);
+        return Optional.of(new Finding("GroveCertificateEnds", Severity.WARNING, certificate + when, next));
     }
 
     private void limits() {

@@ -30,6 +30,7 @@ import picocli.CommandLine.ParameterException;
             "Checks the ensemble, and prints each problem with the next step.",
             "The health checks match the Prometheus alerts, and docs/operate/runbook.md has a section for each.",
             "Each member opens new connections to the others, and checks that its settings and files would start it.",
+            "It also warns before your own client certificate, or a CA in your TLS files, expires.",
             "Notes on standard error name mixed versions and unmet production checks; they change no exit code.",
             "Exit codes: 0 all checks pass; 3 the ensemble accepts no writes, or no member answers; 5 another problem.",
             "With --stop: 0 the member can be stopped; 3 as above; 5 it cannot, or this could not be checked."
