@@ -18,7 +18,7 @@ import java.nio.channels.WritableByteChannel;
  * <p>Position and size are tracked here. Asking the kernel for the size makes the next write update the file's
  * modification time, which the file system then has to write too.
  *
- * <p>Long appends and preallocated zeros go through the page cache. They are fsynced before the next direct write, so
+ * <p>Long appends and preallocated zeros go through the page cache, as does everything until the next fsync, so
  * that no block is pending on both paths. A failure closes the file, because Ratis would write part of its buffer
  * again.
  *
@@ -67,14 +67,14 @@ final class DirectLogFile extends FileChannel {
     public int write(ByteBuffer source) throws IOException {
         int before = (int) (position % BLOCK_BYTES);
         long length = (before + (long) source.remaining() + BLOCK_BYTES - 1) / BLOCK_BYTES * BLOCK_BYTES;
-        boolean isDirect = length <= blocks.capacity() && position - before + length <= size;
+        // After a write through the page cache, the next sync is needed anyway, and covers this write too.
+        boolean isDirect = !isCacheUsed && length <= blocks.capacity() && position - before + length <= size;
         int count = isDirect ? orClosed(() -> writeDirectly(source, before, (int) length)) : write(source, position);
         position += count;
         return count;
     }
 
     private int writeDirectly(ByteBuffer source, int before, int length) throws IOException {
-        leaveCache();
         int count = source.remaining();
         int end = before + count;
         blocks.clear().put(before, source, source.position(), count).put(end, ZEROS, 0, length - end);

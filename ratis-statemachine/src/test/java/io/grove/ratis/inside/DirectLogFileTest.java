@@ -65,7 +65,9 @@ class DirectLogFileTest {
         byte[] beginning = bytes(new Random(1), BLOCK_BYTES + 10);
         byte[] entry = bytes(new Random(2), BLOCK_BYTES);
         try (FileChannel file = over(begun("log", beginning), open("direct"))) {
-            append(file, entry, 4 * BLOCK_BYTES, true);
+            file.write(ByteBuffer.allocate(5 * BLOCK_BYTES), file.size());
+            file.force(false);
+            append(file, entry, 0, true);
         }
 
         ByteBuffer blocks = ByteBuffer.allocate(3 * BLOCK_BYTES).position(BLOCK_BYTES);
@@ -74,12 +76,23 @@ class DirectLogFileTest {
         assertThat(directory.resolve("log")).hasBinaryContent(Arrays.copyOf(beginning, 6 * BLOCK_BYTES + 10));
     }
 
+    /** A direct write would be a second sync, after that of the preallocated zeros. */
+    @Test
+    void appendThatPreallocatesNeedsOneSync() throws IOException {
+        try (FileChannel file = over(begun("log", new byte[] {1}), open("direct"))) {
+            append(file, new byte[] {2}, 4 * BLOCK_BYTES, true);
+        }
+
+        assertThat(directory.resolve("direct")).isEmptyFile();
+    }
+
     @Test
     void afterAFailedWriteNothingMoreIsWritten() throws IOException {
         FileChannel cached = begun("log", new byte[] {1});
         FileChannel direct = open("log");
         FileChannel file = over(cached, direct);
         file.write(ByteBuffer.allocate(4 * DIRECT_BYTES_MAX), 1);
+        file.force(false);
         direct.close();
 
         assertThatThrownBy(() -> file.write(ByteBuffer.wrap(new byte[] {2}))).isInstanceOf(IOException.class);
