@@ -13,7 +13,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,15 +59,15 @@ public final class LogCheck {
      *
      * @param snapshotIndex index of the last entry in the newest snapshot; -1 when there is none
      * @param committedIndex the member once had every entry up to this index and knew it as committed; -1 when unknown
-     * @param entryBytes receives the size of each entry
+     * @param entries receives each intact entry
      * @return index of the last entry in log and snapshot; -1 when there is none
      */
-    static long run(Path logDirectory, long snapshotIndex, long committedIndex, IntConsumer entryBytes)
+    static long run(Path logDirectory, long snapshotIndex, long committedIndex, EntryReader entries)
             throws IOException, StartRejectedException {
-        return new LogCheck(logDirectory, snapshotIndex, committedIndex).run(entryBytes);
+        return new LogCheck(logDirectory, snapshotIndex, committedIndex).run(entries);
     }
 
-    private long run(IntConsumer entryBytes) throws IOException, StartRejectedException {
+    private long run(EntryReader entries) throws IOException, StartRejectedException {
         OptionalLong cut = LogCut.interrupted(logDirectory);
         if (cut.isPresent()) {
             LOG.warn("event=interrupted_cut_completed from={}", cut.getAsLong());
@@ -79,7 +78,7 @@ public final class LogCheck {
         LogFiles.checkReaches(logDirectory, snapshotIndex);
         long end = -1;
         for (LogFile file : files) {
-            Checked checked = check(file, (index, bytes, from, length) -> entryBytes.accept(length));
+            Checked checked = check(file, entries);
             end = checked.intact().lastIndex();
             if (checked.rest() == Rest.DAMAGED) {
                 throw damaged(file, checked.intact().end());

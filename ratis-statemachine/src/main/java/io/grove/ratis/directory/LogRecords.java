@@ -136,6 +136,12 @@ public final class LogRecords {
         return stored;
     }
 
+    /** The term of an entry that an {@link EntryReader} has received. */
+    static long termOf(byte[] bytes, int from, int length) throws IOException {
+        CodedInputStream in = CodedInputStream.newInstance(bytes, from, length);
+        return in.readTag() == TERM_TAG ? in.readUInt64() : 0;
+    }
+
     /** The index of an entry; -1 if the bytes are not an entry. */
     private static long indexOf(byte[] bytes, int from, int length) {
         try {

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Properties;
@@ -65,29 +66,50 @@ public final class StorageCheck {
     }
 
     private long run(IntConsumer entryBytes) throws IOException, StartRejectedException {
-        checkVote();
+        OptionalLong storedTerm = checkVote();
         checkConfiguration();
-        return LogCheck.run(current, SnapshotFiles.newestIntact(snapshots), memory.committedIndex(), entryBytes);
+        long snapshotIndex = SnapshotFiles.newestIntact(snapshots);
+        LongSummaryStatistics terms = new LongSummaryStatistics();
+        SnapshotName.list(List.of(snapshots)).stream()
+                .filter(snapshot -> snapshot.index() == snapshotIndex)
+                .forEach(snapshot -> terms.accept(snapshot.term()));
+        long last = LogCheck.run(current, snapshotIndex, memory.committedIndex(), (index, bytes, from, length) -> {
+            entryBytes.accept(length);
+            terms.accept(LogRecords.termOf(bytes, from, length));
+        });
+        if (storedTerm.isPresent() && storedTerm.getAsLong() < terms.getMax()) {
+            beginNewTerm(
+                    terms.getMax(),
+                    "it has term " + storedTerm.getAsLong() + ", but the log has term " + terms.getMax());
+        }
+        return last;
+    }
+
+    private Path voteFile() {
+        return current.resolve("raft-meta");
     }
 
     /**
      * Rejects a term or vote file that is damaged or outdated. A member that returns to an earlier term, or changes its
      * vote within a term, can elect a second leader.
+     *
+     * @return the stored term; empty if the file has none, or was just repaired
      */
-    private void checkVote() throws IOException, StartRejectedException {
-        Path file = current.resolve("raft-meta");
+    private OptionalLong checkVote() throws IOException, StartRejectedException {
+        Path file = voteFile();
         if (!Files.exists(file)) {
             // Whether the file may be missing depends on the state in the MemberMarker, which is checked elsewhere.
-            return;
+            return OptionalLong.empty();
         }
         Properties values = new Properties();
         long term;
         String votedFor;
         if (Files.size(file) == 0 && memory.term() >= 0) {
             if (repairs) {
-                beginNewTerm(file);
+                // Ratis closes, and so renames, a file that it could not write.
+                beginNewTerm(memory.term(), "the file was empty, which a full disk can cause");
             }
-            return;
+            return OptionalLong.empty();
         }
         try {
             values.load(new StringReader(new String(Files.readAllBytes(file), StandardCharsets.UTF_8)));
@@ -108,20 +130,18 @@ public final class StorageCheck {
                     "contains term " + term + " and vote '" + votedFor + "', but this member was in term "
                             + memory.term() + " and voted for '" + memory.votedFor() + "'");
         }
+        return OptionalLong.of(term);
     }
 
     /**
-     * Writes a term far beyond the last known one. When the disk is full, Ratis replaces its term and vote file by an
-     * empty one (it closes, and so renames, a file that it could not write). The last term and vote are lost then, and
-     * the {@link MemberMemory} may be stale. But no member has voted yet in a term that no ensemble can reach, so this
-     * member may vote again in such a term.
+     * Writes a term far beyond the last known one, because the last term and vote are lost, and the {@link MemberMemory}
+     * may be stale. No member has voted yet in a term that no ensemble can reach, so this member may vote again in such
+     * a term.
      */
-    private void beginNewTerm(Path file) throws IOException {
-        long term = memory.term() + TERMS_SKIPPED;
-        LOG.warn(
-                "event=term_and_vote_lost file={} new_term={}: the file was empty, which a full disk can cause",
-                file,
-                term);
+    private void beginNewTerm(long knownTerm, String reason) throws IOException {
+        Path file = voteFile();
+        long term = knownTerm + TERMS_SKIPPED;
+        LOG.warn("event=term_and_vote_lost file={} new_term={}: {}", file, term, reason);
         String text = "term=" + term + "\nvotedFor=\n";
         DurableFiles.replace(file, text.getBytes(StandardCharsets.UTF_8));
     }

@@ -96,7 +96,8 @@ class LogCheckTest {
         }) {
             assertThat(repaired(content)).isEqualTo(content);
         }
-        assertThatCode(() -> LogCheck.run(directory.resolve("missing"), NO_SNAPSHOT, -1, bytes -> {}))
+        assertThatCode(() ->
+                        LogCheck.run(directory.resolve("missing"), NO_SNAPSHOT, -1, (index, bytes, from, length) -> {}))
                 .doesNotThrowAnyException();
     }
 
@@ -168,7 +169,7 @@ class LogCheckTest {
         Files.write(open, new LogFileText(3).entries(1, 10).withZeros(0));
 
         Files.write(closed, text.withZeros(ZEROS));
-        LogCheck.run(directory, NO_SNAPSHOT, -1, bytes -> {});
+        LogCheck.run(directory, NO_SNAPSHOT, -1, (index, bytes, from, length) -> {});
 
         for (int length : new int[] {0, 5, 8, text.start(2), text.start(3) - 1}) {
             Files.write(closed, Arrays.copyOf(log, length));
@@ -188,7 +189,7 @@ class LogCheckTest {
 
         Files.write(
                 directory.resolve("log_3-5"), new LogFileText(3).entries(3, 10).withZeros(0));
-        LogCheck.run(directory, NO_SNAPSHOT, -1, bytes -> {});
+        LogCheck.run(directory, NO_SNAPSHOT, -1, (index, bytes, from, length) -> {});
 
         Files.write(
                 directory.resolve("log_inprogress_3"),
@@ -198,7 +199,7 @@ class LogCheckTest {
 
         Files.delete(directory.resolve("log_0-2"));
         assertThat(rejection()).isEqualTo(Reason.LOG_GAP);
-        LogCheck.run(directory, 2, -1, bytes -> {});
+        LogCheck.run(directory, 2, -1, (index, bytes, from, length) -> {});
     }
 
     /** Ratis deletes the newest of the purged files first. */
@@ -208,7 +209,7 @@ class LogCheckTest {
         Path kept = Files.write(
                 directory.resolve("log_6-8"), new LogFileText(6).entries(3, 10).withZeros(0));
 
-        LogCheck.run(directory, 7, -1, bytes -> {});
+        LogCheck.run(directory, 7, -1, (index, bytes, from, length) -> {});
 
         assertThat(left).doesNotExist();
         assertThat(kept).exists();
@@ -218,9 +219,9 @@ class LogCheckTest {
     void logThatEndsBeforeWhatWasCommittedIsRejected() throws Exception {
         Files.write(directory.resolve("log_inprogress_0"), log);
 
-        LogCheck.run(directory, NO_SNAPSHOT, 2, bytes -> {});
+        LogCheck.run(directory, NO_SNAPSHOT, 2, (index, bytes, from, length) -> {});
         assertThat(rejection(3)).isEqualTo(Reason.LOG_SHORT);
-        LogCheck.run(directory, 3, 3, bytes -> {});
+        LogCheck.run(directory, 3, 3, (index, bytes, from, length) -> {});
 
         byte[] torn = Arrays.copyOf(log, text.start(2) + 300);
         Files.write(directory.resolve("log_inprogress_0"), torn);
@@ -232,7 +233,7 @@ class LogCheckTest {
 
     private byte[] repaired(byte[] content) throws Exception {
         Path file = Files.write(directory.resolve("log_inprogress_0"), content);
-        LogCheck.run(directory, NO_SNAPSHOT, -1, bytes -> {});
+        LogCheck.run(directory, NO_SNAPSHOT, -1, (index, bytes, from, length) -> {});
         return Files.readAllBytes(file);
     }
 
@@ -249,7 +250,8 @@ class LogCheckTest {
 
     private Reason rejection(long committed) {
         StartRejectedException rejected = catchThrowableOfType(
-                StartRejectedException.class, () -> LogCheck.run(directory, NO_SNAPSHOT, committed, bytes -> {}));
+                StartRejectedException.class,
+                () -> LogCheck.run(directory, NO_SNAPSHOT, committed, (index, bytes, from, length) -> {}));
         assertThat(rejected).as("not refused").isNotNull();
         return rejected.reason();
     }

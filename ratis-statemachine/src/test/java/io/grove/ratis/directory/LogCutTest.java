@@ -66,14 +66,14 @@ class LogCutTest {
             noteACut();
             stopAfter(steps);
 
-            LogCheck.run(directory, -1, 3, bytes -> {});
+            LogCheck.run(directory, -1, 3, (index, bytes, from, length) -> {});
 
             assertThat(LogFiles.list(directory))
                     .as("after %s steps", steps)
                     .extracting(LogFile::first, LogFile::last)
                     .containsExactly(tuple(0L, Optional.of(2L)), tuple(3L, Optional.of(3L)));
             assertThat(directory.resolve("grove.cut")).doesNotExist();
-            LogCheck.run(directory, -1, 3, bytes -> {});
+            LogCheck.run(directory, -1, 3, (index, bytes, from, length) -> {});
             Files.delete(directory.resolve("log_3-3"));
         }
     }
@@ -81,7 +81,8 @@ class LogCutTest {
     /** Committed entries are never truncated, so this is corruption that looks like a truncation. */
     @Test
     void truncationOfCommittedEntriesIsDetected() {
-        assertThatThrownBy(() -> LogCheck.run(directory, -1, 5, bytes -> {})).hasMessageContaining("ends at entry 3");
+        assertThatThrownBy(() -> LogCheck.run(directory, -1, 5, (index, bytes, from, length) -> {}))
+                .hasMessageContaining("ends at entry 3");
     }
 
     /** A half-written marker file means that the truncation had not begun. */
@@ -89,7 +90,7 @@ class LogCutTest {
     void halfWrittenTruncationMarkerIsIgnored() throws Exception {
         Files.writeString(directory.resolve("grove.cut"), "4");
 
-        LogCheck.run(directory, -1, 10, bytes -> {});
+        LogCheck.run(directory, -1, 10, (index, bytes, from, length) -> {});
 
         assertThat(LogFiles.list(directory)).hasSize(4);
     }
