@@ -39,13 +39,14 @@ public final class ActivityReporter {
     private final Queue<Renewal> calls = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean isHurried = new AtomicBoolean();
 
-    /** The timestamp of the oldest activity report to the current leader that is not confirmed yet. */
+    /** Since when this member has been waiting for the current leader's next confirmation; null if it is not. */
     private volatile @Nullable Long unconfirmedSince;
 
     // Used by the reporter's own thread only.
     private final Map<Renewal, ArrayDeque<Activity>> waiting = new LinkedHashMap<>();
     private final Set<SessionId> unsent = new LinkedHashSet<>();
     private long lastStamp;
+    private long confirmedStamp;
     private long ticksSinceReport;
 
     /**
@@ -74,6 +75,7 @@ public final class ActivityReporter {
         this.times = times;
         this.probeTicks = probeMs / times.tickMs();
         this.lastStamp = ports.ticker().nanos();
+        this.confirmedStamp = lastStamp;
     }
 
     /** Sends a report if one is needed. Called by the reporter's own thread. */
@@ -115,12 +117,16 @@ public final class ActivityReporter {
                 .schedule(
                         () -> {
                             unconfirmedSince = null;
+                            confirmedStamp = lastStamp;
                             report(true);
                         },
                         0);
     }
 
-    /** Whether a report has been unconfirmed for longer than a healthy leader takes. */
+    /**
+     * Whether confirmations have stopped arriving. Those of a distant leader are late but keep coming, because a report
+     * is sent every tick while one is unconfirmed.
+     */
     public boolean isOverdue() {
         Long since = unconfirmedSince;
         return since != null && ageMs(since) > times.overdueMs();
@@ -193,9 +199,11 @@ public final class ActivityReporter {
     }
 
     private void confirmed(Confirmation.Granted granted) {
-        Long since = unconfirmedSince;
-        if (since != null && granted.stamp() - since >= 0) {
-            unconfirmedSince = granted.stamp() == lastStamp ? null : Long.valueOf(granted.stamp());
+        if (unconfirmedSince != null && granted.stamp() - confirmedStamp > 0) {
+            confirmedStamp = granted.stamp();
+            unconfirmedSince = granted.stamp() == lastStamp
+                    ? null
+                    : Long.valueOf(ports.ticker().nanos());
         }
         ports.contact().accept(granted.stamp());
         waiting.entrySet()
