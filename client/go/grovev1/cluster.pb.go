@@ -1466,9 +1466,12 @@ type MemberChecks struct {
 	// The certificates that the member's connections depend on, the earliest expiry first.
 	Certificates []*CertificateExpiry `protobuf:"bytes,4,rep,name=certificates,proto3" json:"certificates,omitempty"`
 	// Whether the checksums of the member's data were verified for this response.
-	DataVerified  bool `protobuf:"varint,5,opt,name=data_verified,json=dataVerified,proto3" json:"data_verified,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	DataVerified bool `protobuf:"varint,5,opt,name=data_verified,json=dataVerified,proto3" json:"data_verified,omitempty"`
+	// Whether the member's elections wait for voters with slow disks. Members of earlier versions give up after one
+	// election timeout.
+	WaitsForSlowVoters bool `protobuf:"varint,6,opt,name=waits_for_slow_voters,json=waitsForSlowVoters,proto3" json:"waits_for_slow_voters,omitempty"`
+	unknownFields      protoimpl.UnknownFields
+	sizeCache          protoimpl.SizeCache
 }
 
 func (x *MemberChecks) Reset() {
@@ -1532,6 +1535,13 @@ func (x *MemberChecks) GetCertificates() []*CertificateExpiry {
 func (x *MemberChecks) GetDataVerified() bool {
 	if x != nil {
 		return x.DataVerified
+	}
+	return false
+}
+
+func (x *MemberChecks) GetWaitsForSlowVoters() bool {
+	if x != nil {
+		return x.WaitsForSlowVoters
 	}
 	return false
 }
@@ -3280,13 +3290,14 @@ const file_grove_v1_cluster_proto_rawDesc = "" +
 	"\bresource\x18\x01 \x01(\tR\bresource\x12\x12\n" +
 	"\x04used\x18\x02 \x01(\x03R\x04used\x12\x14\n" +
 	"\x05limit\x18\x03 \x01(\x03R\x05limit\x12'\n" +
-	"\x0fadmission_limit\x18\x04 \x01(\x03R\x0eadmissionLimit\"\xa9\x02\n" +
+	"\x0fadmission_limit\x18\x04 \x01(\x03R\x0eadmissionLimit\"\xdc\x02\n" +
 	"\fMemberChecks\x12*\n" +
 	"\x05links\x18\x01 \x03(\v2\x14.grove.v1.MemberLinkR\x05links\x12=\n" +
 	"\x0estart_problems\x18\x02 \x03(\v2\x16.grove.v1.StartProblemR\rstartProblems\x12H\n" +
 	"\x17addresses_after_restart\x18\x03 \x01(\v2\x10.grove.v1.MemberR\x15addressesAfterRestart\x12?\n" +
 	"\fcertificates\x18\x04 \x03(\v2\x1b.grove.v1.CertificateExpiryR\fcertificates\x12#\n" +
-	"\rdata_verified\x18\x05 \x01(\bR\fdataVerified\"\x9b\x01\n" +
+	"\rdata_verified\x18\x05 \x01(\bR\fdataVerified\x121\n" +
+	"\x15waits_for_slow_voters\x18\x06 \x01(\bR\x12waitsForSlowVoters\"\x9b\x01\n" +
 	"\n" +
 	"MemberLink\x12 \n" +
 	"\x02to\x18\x01 \x01(\v2\x10.grove.v1.MemberR\x02to\x12\x18\n" +

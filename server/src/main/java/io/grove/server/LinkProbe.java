@@ -29,8 +29,10 @@ final class LinkProbe {
     private final String cluster;
     private final RaftPortProbe raftPort;
     private final PeerDialer dialer;
+    private final long electionTimeoutMaxMs;
 
-    LinkProbe(String cluster, PeerTls tls, PeerRoute route, Recognition recognition) {
+    LinkProbe(String cluster, PeerTls tls, PeerRoute route, Recognition recognition, long electionTimeoutMaxMs) {
+        this.electionTimeoutMaxMs = electionTimeoutMaxMs;
         this.cluster = cluster;
         this.raftPort = new RaftPortProbe(tls, route, recognition);
         this.dialer = new PeerDialer(tls, route, () -> recognition);
@@ -46,8 +48,13 @@ final class LinkProbe {
         CompletableFuture<String> problem = new CompletableFuture<>();
         Thread thread = Daemons.create("grove-link-probe", () -> {
             try {
-                raftPort.probe(member, TIMEOUT_MS);
-                problem.complete("");
+                long roundTripMs = raftPort.probe(member, TIMEOUT_MS);
+                // A leader replaces a connection that is silent for this long, so no entry would ever cross the link.
+                problem.complete(
+                        roundTripMs < electionTimeoutMaxMs
+                                ? ""
+                                : where + "a round trip takes " + roundTripMs
+                                        + " ms, which exceeds election.timeout.max");
             } catch (IOException | RuntimeException e) {
                 // Also catches the unchecked exceptions of Java's TLS: a bad response from another process must not
                 // stop this member.

@@ -138,7 +138,11 @@ final class MemberChecks {
     private LinkProbe probe(Setup setup) {
         GroveConfig config = setup.config();
         return new LinkProbe(
-                running.config().ensemble().cluster(), setup.peerTls(), CoreSettings.route(config), recognition);
+                running.config().ensemble().cluster(),
+                setup.peerTls(),
+                CoreSettings.route(config),
+                recognition,
+                config.get(Settings.ELECTION_TIMEOUT_MAX));
     }
 
     /**

@@ -13,6 +13,7 @@ import io.grove.replication.PeerTls;
 import io.grove.replication.Recognition;
 import java.io.IOException;
 import java.util.List;
+import org.apache.ratis.util.Timestamp;
 
 /**
  * Tests the Raft port of another member with a new connection, as an election would need one. Open connections prove
@@ -45,15 +46,15 @@ public final class RaftPortProbe {
      * Returns when the member has responded under any of its names. An interrupt ends the wait.
      *
      * @param timeoutMs the timeout of each step, divided among the names
+     * @return an upper bound on the round-trip time in milliseconds
      * @throws IOException with the reason why the last name has failed
      */
-    public void probe(Member member, int timeoutMs) throws IOException {
+    public long probe(Member member, int timeoutMs) throws IOException {
         HostPort own = HostPort.parse(member.raftAddress());
         List<HostPort> names = route.names(own);
         for (int i = 0; ; i++) {
             try {
-                probe(member, own.host(), names.get(i), timeoutMs / names.size());
-                return;
+                return probe(member, own.host(), names.get(i), timeoutMs / names.size());
             } catch (IOException e) {
                 if (i == names.size() - 1) {
                     throw e;
@@ -62,11 +63,16 @@ public final class RaftPortProbe {
         }
     }
 
-    private void probe(Member member, String host, HostPort name, int timeoutMs) throws IOException {
+    /** Returns the time of the quickest step, because a pause or a lost packet delays only one. */
+    private long probe(Member member, String host, HostPort name, int timeoutMs) throws IOException {
+        Timestamp begun = Timestamp.currentTime();
         Link link = new Dialer(security, timeoutMs).open(host, name.firstAddress());
+        long connectedMs = begun.elapsedTimeMs();
         try (PeerConnection connection = new PeerConnection(link, Entrance.WELCOME_BYTES_MAX)) {
             handshake.initiate(link, member.id(), timeoutMs);
+            long identifiedMs = begun.elapsedTimeMs();
             Frame unused = connection.ask(Frame.encode(CODE, new byte[PAYLOAD_BYTES]), timeoutMs);
+            return Math.min(connectedMs, Math.min(identifiedMs - connectedMs, begun.elapsedTimeMs() - identifiedMs));
         }
     }
 }

@@ -21,7 +21,7 @@ public record Absent(String id, String name, String failure) {
             case REFUSED -> "connection refused";
             case TIMEOUT -> "timed out";
             case UNKNOWN_HOST -> "the host name cannot be resolved";
-            case TLS, WRONG_MEMBER -> failure;
+            case TLS, WRONG_MEMBER, DISTANT -> failure;
             // Keeps only the first line: gRPC may list its channel's Netty handlers on further lines.
             case OTHER -> failure.lines().findFirst().orElse("");
         };
@@ -41,7 +41,7 @@ public record Absent(String id, String name, String failure) {
             case UNKNOWN_HOST -> Next.change("check the DNS record of " + name);
             case TLS -> Next.change("check the certificate files of " + name + ", and the TLS options of this command");
             case WRONG_MEMBER -> Next.change("correct the address of " + name + " in DNS or in the setting members");
-            case OTHER -> Next.log(name);
+            case DISTANT, OTHER -> Next.log(name);
         };
     }
 }

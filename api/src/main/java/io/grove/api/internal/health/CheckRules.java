@@ -80,6 +80,7 @@ final class CheckRules {
         }
         String next = switch (ConnectionFault.of(problem)) {
             case TLS -> "check peer.tls.mode, the certificates and peer.tls.trust.file of " + from + " and " + to;
+            case DISTANT -> "raise election.timeout.min and election.timeout.max on all members";
             case UNKNOWN_HOST, WRONG_MEMBER -> "check the DNS record of " + to + " on the machine of " + from;
             case REFUSED, TIMEOUT, OTHER ->
                 "check firewalls, routes and the MTU between the machines of " + from + " and " + to

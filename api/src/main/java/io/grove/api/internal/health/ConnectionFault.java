@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 enum ConnectionFault {
     /** The host does not respond. Matched before TLS, because a handshake timeout is not a certificate problem. */
     TIMEOUT("timed out|in time|no route to host|network is unreachable"),
+    DISTANT("a round trip takes"),
     WRONG_MEMBER("identities do not match|another member answers|another ensemble"),
     TLS("\\btls\\b|certificate|plaintext"),
     REFUSED("connection refused"),

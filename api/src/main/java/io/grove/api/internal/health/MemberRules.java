@@ -25,7 +25,7 @@ final class MemberRules {
     static final double BACKUP_INTERVALS_MAX = 1.1;
 
     /** Fewer slow fsyncs than this are not evidence of a slow disk. */
-    private static final int SLOW_SYNCS_MIN = 10;
+    static final int SLOW_SYNCS_MIN = 10;
 
     private static final long HOUR_SECONDS = 3_600;
     private static final long DAY_SECONDS = 24 * HOUR_SECONDS;

@@ -6,11 +6,13 @@ import static io.grove.api.internal.health.Diagnosis.id;
 import io.grove.api.internal.health.Finding.Next;
 import io.grove.api.internal.health.Finding.Severity;
 import io.grove.api.v1.GetStatusResponse;
+import io.grove.api.v1.Health;
 import io.grove.api.v1.MemberLink;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -114,9 +116,38 @@ final class StopRules {
             }
             if (!loss.leaders().isEmpty()) {
                 checkCapacity(status.get(), obstacles, unchecked);
+                slowElection(loss).ifPresent(unchecked::add);
             }
         }
         return new StopVerdict(obstacles.stream().distinct().toList(), unchecked, loss.leaders());
+    }
+
+    /** A note if the loss needs an election on slow disks, for which members of earlier versions may not wait. */
+    private Optional<Finding> slowElection(MemberLoss loss) {
+        List<String> slow = matching(loss.remaining(), status -> isMostlySlow(status.getHealth()));
+        List<String> impatient =
+                matching(loss.remaining(), status -> !status.getChecks().getWaitsForSlowVoters());
+        boolean needsSlowDisk = loss.remaining().size() - slow.size() < loss.majority();
+        if (loss.keepsLeader() || !needsSlowDisk || impatient.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Finding(
+                NOT_CHECKED,
+                Severity.NOTE,
+                "most fsyncs of " + and(slow) + " take longer than 0.1 s, and the earlier version on " + and(impatient)
+                        + " may elect no leader with such disks",
+                Next.change("upgrade " + and(impatient) + " first; --allow-unchecked accepts this risk")));
+    }
+
+    private static boolean isMostlySlow(Health health) {
+        return health.getSlowLogSyncs() >= MemberRules.SLOW_SYNCS_MIN
+                && 2 * health.getSlowLogSyncs() > health.getLogSyncs();
+    }
+
+    private List<String> matching(List<String> members, Predicate<GetStatusResponse> condition) {
+        return members.stream()
+                .filter(member -> response(member).filter(condition).isPresent())
+                .toList();
     }
 
     /**
@@ -151,10 +182,7 @@ final class StopRules {
     }
 
     private List<String> withoutChecks(List<String> members) {
-        return members.stream()
-                .filter(member ->
-                        response(member).filter(GetStatusResponse::hasChecks).isEmpty())
-                .toList();
+        return matching(members, status -> !status.hasChecks());
     }
 
     /**

@@ -236,6 +236,30 @@ class StopRulesTest {
                         "m3 runs an earlier version, which does not report the room for watches and connections");
     }
 
+    @Test
+    void slowDisksCountOnlyWhereAnEarlierVersionHasToElectWithThem() {
+        ensemble(3, 0);
+        responses.get("m2").getHealthBuilder().setLogSyncs(100).setSlowLogSyncs(40);
+        assertThat(stoppable()).containsExactly("m1", "m2", "m3");
+
+        responses.get("m2").getHealthBuilder().setSlowLogSyncs(90);
+        assertThat(stoppable()).containsExactly("m2", "m3");
+        assertThat(sentences(verdict("m1").unchecked()))
+                .containsExactly("most fsyncs of m2 take longer than 0.1 s, and the earlier version on m2 and m3 may"
+                        + " elect no leader with such disks");
+
+        List.of("m2", "m3").forEach(id -> responses.get(id).getChecksBuilder().setWaitsForSlowVoters(true));
+        assertThat(stoppable()).containsExactly("m1", "m2", "m3");
+    }
+
+    @Test
+    void aSlowDiskThatTheElectionDoesNotNeedIsNoObstacle() {
+        ensemble(5, 0);
+        responses.get("m2").getHealthBuilder().setLogSyncs(100).setSlowLogSyncs(100);
+
+        assertThat(verdict("m1").isSafe()).isTrue();
+    }
+
     private void watches(String id, long used) {
         responses
                 .get(id)

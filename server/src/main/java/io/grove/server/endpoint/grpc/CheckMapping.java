@@ -13,7 +13,9 @@ public final class CheckMapping {
     private CheckMapping() {}
 
     static MemberChecks checks(CheckReport report, long nowMs) {
-        MemberChecks.Builder checks = MemberChecks.newBuilder().setDataVerified(report.isDataVerified());
+        MemberChecks.Builder checks = MemberChecks.newBuilder()
+                .setDataVerified(report.isDataVerified())
+                .setWaitsForSlowVoters(true);
         for (CheckReport.Link link : report.links()) {
             MemberLink.Builder line =
                     MemberLink.newBuilder().setTo(addresses(link.to())).setProblem(link.problem());
