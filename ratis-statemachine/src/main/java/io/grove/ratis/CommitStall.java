@@ -13,9 +13,9 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures how long the commit index has stood still, and decides whether the leader is to blame. An election is only
- * worth its cost if the other voters may do better, so slow followers, slow links and a stall of all disks do not make
- * the leader step down. One thread calls {@link #observe}; any thread may call {@link #stalledMs}.
+ * Measures how long the commit index has stood still, and decides whether the leader may be to blame. Slow followers
+ * and slow links do not count against it. A {@link SuccessorSearch} then decides whether another voter would do better.
+ * One thread calls {@link #observe}; any thread may call {@link #stalledMs}.
  */
 final class CommitStall {
     private long commitIndex = -1;
@@ -69,7 +69,12 @@ final class CommitStall {
         }
     }
 
-    /** Takes a sample, and returns a cause if the leader has to step down now. */
+    /** How long a leader may be stalled before it looks for a successor, so that it has one after two timeouts. */
+    static long toleratedMs(long electionTimeoutMs) {
+        return 7 * electionTimeoutMs / 4;
+    }
+
+    /** Takes a sample, and returns a cause while the leader should look for a successor. */
     Optional<Cause> observe(Sample log, long nowMs, long electionTimeoutMs) {
         boolean isStalled = isPending && log.commitIndex() == commitIndex && log.lastIndex() > commitIndex;
         commitIndex = log.commitIndex();
@@ -82,10 +87,9 @@ final class CommitStall {
         Cause found = isPending && log.isLeader() ? cause(log, electionTimeoutMs) : null;
         causeSinceMs = isStalled && found == cause ? causeSinceMs : nowMs;
         cause = found;
-        // How long the cause must persist. For the network it is short, because a link counts as blocked only after it
-        // has failed twice; the wait only covers followers that may have paused.
-        long causeMinMs = found == Cause.DISK ? 2 * electionTimeoutMs : electionTimeoutMs / 8;
-        return stalledMs >= 2 * electionTimeoutMs && nowMs - causeSinceMs >= causeMinMs
+        // A network cause need not persist, because a link counts as blocked only after it has failed twice.
+        long causeMinMs = found == Cause.DISK ? toleratedMs(electionTimeoutMs) : 0;
+        return stalledMs >= toleratedMs(electionTimeoutMs) && nowMs - causeSinceMs >= causeMinMs
                 ? Optional.ofNullable(found)
                 : Optional.empty();
     }
@@ -104,22 +108,16 @@ final class CommitStall {
     }
 
     /**
-     * Chooses the next leader among the voters that respond to heartbeats: the voter with the longest log. After a
-     * network fault, voters that did not receive the leader's log entries come first, because the other voters may be
-     * behind the same broken link as the leader.
+     * Chooses the next leader: the voter with the longest log. After a network fault, voters that did not receive the
+     * leader's log entries come first, because the other voters may be behind the same broken link as the leader.
      *
-     * @param voters the candidates; in a tie, the first wins
+     * @param voters the winners of trial elections; in a tie, the first is chosen
      */
-    static Optional<RaftPeerId> successor(Sample log, Cause cause, List<RaftPeerId> voters, long electionTimeoutMs) {
-        Predicate<FollowerStatus> isCandidate =
-                log.hasNextEntryOr(Delivery.BLOCKED).and(follower -> follower.silentMs() <= electionTimeoutMs);
+    static Optional<RaftPeerId> successor(Sample log, Cause cause, List<RaftPeerId> voters) {
         Comparator<FollowerStatus> order = Comparator.comparing(
                         (FollowerStatus follower) -> cause == Cause.NETWORK && follower.matchIndex() < log.nextIndex())
                 .thenComparingLong(FollowerStatus::matchIndex);
-        return voters.stream()
-                .filter(voter -> !voter.equals(log.self()))
-                .filter(voter -> isCandidate.test(log.followers().apply(voter)))
-                .max(Comparator.comparing(log.followers(), order));
+        return voters.stream().max(Comparator.comparing(log.followers(), order));
     }
 
     /** How long this member has led without committing its next entry, over all its terms; 0 unless it leads. */

@@ -6,19 +6,22 @@ import io.grove.thread.Daemons;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.util.Timestamp;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Periodically writes and fsyncs the {@link MemberMemory}, to detect a failed, read-only, full or stalled volume before
- * Ratis does. Ratis would block all writes or continue with a dead log. Ratis commits nothing on a leader that cannot
- * sync its own log, even if the other members have the entries; so a leader whose disk stalls transfers leadership, and
- * stops if that fails. A follower only logs the stall, because the others continue without it.
+ * Ratis does. Ratis would block all writes or continue with a dead log. A stall is only reported: the other
+ * members may have the same stall, so the {@link StepDownMonitor} decides whether a leader steps down.
  */
 final class DiskMonitor implements AutoCloseable {
     // The logger keeps the name that operators already know, instead of the class name.
@@ -29,7 +32,6 @@ final class DiskMonitor implements AutoCloseable {
     private final RatisSettings.Disk settings;
     private final Path directory;
     private final Member member;
-    private final FailStop failStop;
     private final DiskProbe probe;
     private final ScheduledExecutorService prober;
     private final ScheduledExecutorService checker;
@@ -38,6 +40,9 @@ final class DiskMonitor implements AutoCloseable {
     private volatile boolean isStarted;
     private volatile long stalledMs;
     private final AtomicLong stalls = new AtomicLong();
+
+    /** The result of the requested probe write that has not begun yet. */
+    private final AtomicReference<@Nullable CompletableFuture<Boolean>> requestedProbe = new AtomicReference<>();
 
     // The number of finished probe writes at the last check. Used only by the checker thread.
     private long probesSeen;
@@ -78,7 +83,6 @@ final class DiskMonitor implements AutoCloseable {
         this.settings = settings;
         this.directory = directory;
         this.member = member;
-        this.failStop = failStop;
         this.probe = new DiskProbe(settings, directory, member, space, failStop);
         this.prober = Daemons.timer("grove-disk-probe");
         this.checker = Daemons.timer("grove-disk-watch");
@@ -127,22 +131,29 @@ final class DiskMonitor implements AutoCloseable {
     }
 
     private void stalled(long forMs) {
-        boolean leads = member.leadsOthers();
         if (!isStallReported) {
             isStallReported = true;
             stalls.incrementAndGet();
-            LOG.warn("event=disk_stalled folder={} for_ms={} leads={}", directory, forMs, leads);
-            if (leads) {
-                // Transfers leadership on a new thread, because that may wait for a lock whose owner waits for the
-                // disk.
-                Daemons.create("grove-disk-hand-over", member::handOver).start();
-            }
-        } else if (leads && forMs >= 2 * settings.stallMaxMs()) {
-            failStop.stop(
-                    "the disk of data directory " + directory + " has stalled for " + forMs
-                            + " ms, and leadership could not be transferred",
-                    null);
+            LOG.warn("event=disk_stalled folder={} for_ms={} leads={}", directory, forMs, member.leadsOthers());
         }
+    }
+
+    /** Completes with whether a probe write that begins after this call was synced. Concurrent callers share a write. */
+    CompletableFuture<Boolean> probeNow() {
+        CompletableFuture<Boolean> fresh = new CompletableFuture<>();
+        CompletableFuture<Boolean> queued = requestedProbe.compareAndExchange(null, fresh);
+        if (queued != null) {
+            return queued;
+        }
+        try {
+            prober.execute(() -> {
+                requestedProbe.set(null);
+                fresh.complete(probe.run());
+            });
+        } catch (RejectedExecutionException closed) {
+            fresh.complete(false);
+        }
+        return fresh;
     }
 
     /** Free bytes at the last check; -1 before the first. */
@@ -153,6 +164,11 @@ final class DiskMonitor implements AutoCloseable {
     /** How long the current probe write has taken, once that reaches the stall limit; otherwise 0. */
     long stalledMs() {
         return stalledMs >= settings.stallMaxMs() ? stalledMs : 0;
+    }
+
+    /** How long the current probe write has taken, if it has outlasted a check; otherwise 0. */
+    long blockedMs() {
+        return stalledMs;
     }
 
     long stalls() {

@@ -53,7 +53,8 @@ final class DiskProbe {
         this.failStop = failStop;
     }
 
-    void run() {
+    /** Returns whether the write was synced. */
+    boolean run() {
         isProbing = true;
         isRequested.set(false);
         try {
@@ -61,10 +62,11 @@ final class DiskProbe {
             member.memory().write(directory);
             freeBytes = store().getUsableSpace();
             checkSpace();
+            return true;
         } catch (IOException e) {
             if (isOutOfDescriptors(e)) {
                 LOG.warn("event=disk_not_probed reason=\"too many open files and connections\"", e);
-                return;
+                return false;
             }
             failStop.stop(
                     "data directory " + directory + " cannot be written: the disk is full, read-only or broken", e);
@@ -74,6 +76,7 @@ final class DiskProbe {
             probes.incrementAndGet();
             isProbing = false;
         }
+        return false;
     }
 
     /**

@@ -7,6 +7,7 @@ import io.grove.ratis.inside.CaughtUpMarks;
 import io.grove.ratis.transport.Candidacy;
 import io.grove.ratis.transport.Incarnations;
 import io.grove.ratis.transport.SilenceRule;
+import io.grove.ratis.transport.TrialElections;
 import io.grove.thread.Daemons;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
@@ -79,13 +80,14 @@ final class RaftMaintenance implements AutoCloseable {
         DiskPressure pressure = new DiskPressure(storage.disk(), division, member.snapshots());
         disk = new DiskMonitor(storage.disk(), storage.directory(), member, pressure, failStop);
         machine.beforeFlush(disk::beforeFlush);
-        lock = new RatisMutexMonitor(division, (int) (LOCK_HELD_MS / TASK_PERIOD_MS), disk::stalledMs, failStop);
+        TrialElections.of(division).checkDiskWith(disk::probeNow);
+        lock = new RatisMutexMonitor(division, (int) (LOCK_HELD_MS / TASK_PERIOD_MS), disk::blockedMs, failStop);
         gauges = new FollowerGauges(collaborators.meters(), membership::progress);
         failureChecks = List.of(
                 contact::check,
                 lock::check,
                 startTimeouts::tick,
-                stepDown::tick,
+                () -> stepDown.tick(disk.stalledMs()),
                 collaborators.leadership()::checkIfChanged,
                 watchdog::tick);
         round = List.of(

@@ -5,6 +5,7 @@ import static org.apache.ratis.util.TimeDuration.ONE_SECOND;
 
 import io.grove.ratis.directory.BadRecord;
 import io.grove.ratis.directory.RatisSettings;
+import io.grove.ratis.inside.ElectionTimer;
 import io.grove.ratis.transport.Abstention;
 import io.grove.ratis.transport.Followers;
 import io.grove.ratis.transport.Majority;
@@ -32,7 +33,7 @@ final class RatisProperties {
     private RatisProperties() {}
 
     static RaftProperties of(RatisSettings settings, Path raftDirectory, RpcType transport) {
-        RaftProperties properties = new RaftProperties();
+        RaftProperties properties = ElectionTimer.newProperties();
         RaftConfigKeys.Rpc.setType(properties, transport);
         elections(properties, settings.timing(), settings.others().isEmpty());
         storage(properties, settings, raftDirectory);

@@ -5,6 +5,7 @@ import io.grove.ratis.directory.RaftPeers;
 import io.grove.ratis.directory.RatisSettings;
 import io.grove.ratis.directory.StorageGuard;
 import io.grove.ratis.inside.DirectWrites;
+import io.grove.ratis.inside.ElectionTimer;
 import io.grove.ratis.inside.LogWriterEnd;
 import io.grove.ratis.transport.TransportSettings;
 import io.grove.replication.Membership;
@@ -80,6 +81,7 @@ final class RatisServer implements AutoCloseable {
             throw e;
         }
         division = server.getDivision(groupId);
+        ElectionTimer.install(division);
         machine.beforeFlush(new DirectWrites(division)::beforeFlush);
     }
 

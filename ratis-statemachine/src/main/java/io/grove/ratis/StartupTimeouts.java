@@ -16,8 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Extends the election timeouts after a start. A cold JVM responds slowly, especially when all members start on one
- * busy machine: votes and a new leader's first heartbeats arrive after the election timeout, and one election follows
- * another.
+ * busy machine: a new leader's first heartbeats arrive after the election timeout, and one election follows another.
  * <ol>
  * <li>All election timeouts and the {@link SilenceRule} are longer until this member knows that a leader has committed
  *     an entry of its own term.
@@ -101,8 +100,7 @@ final class StartupTimeouts {
     private void setTimeouts(int minFactor, int maxFactor) {
         TimeDuration min = TimeDuration.valueOf((long) minFactor * timing.electionTimeoutMinMs(), MILLISECONDS);
         TimeDuration max = TimeDuration.valueOf((long) maxFactor * timing.electionTimeoutMaxMs(), MILLISECONDS);
-        // Otherwise Ratis would still wait for votes only as long as its first election timeout: 2 ms if the settings
-        // name one member.
+        // Otherwise Ratis would keep using its first election timeout: 2 ms if the settings name one member.
         Rpc.setFirstElectionTimeoutMax(division.getRaftServer().getProperties(), max);
         Rpc.setFirstElectionTimeoutMin(division.getRaftServer().getProperties(), min);
         if (!ElectionTimer.setTimeouts(division, min, max)) {

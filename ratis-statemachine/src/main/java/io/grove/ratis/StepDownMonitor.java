@@ -4,6 +4,7 @@ import io.grove.ratis.directory.RatisSettings;
 import io.grove.ratis.transport.Abstention;
 import io.grove.ratis.transport.Followers;
 import io.grove.ratis.transport.TransportSettings;
+import io.grove.ratis.transport.TrialElections;
 import io.grove.thread.Daemons;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a leader step down that has lost its majority, or that {@linkplain CommitStall cannot commit}. Ratis checks
- * only the majority, and only when it has had nothing to do for an election timeout and no new member is catching up.
+ * Makes a leader step down that has lost its majority, or that {@linkplain CommitStall cannot commit} and has found a
+ * {@linkplain SuccessorSearch successor}. Ratis checks only the majority, and only when it has had nothing to do for an election timeout and no new member is catching up.
  * One thread calls {@link #tick}, several times a second. That thread must never wait for the disk.
  */
 final class StepDownMonitor {
@@ -37,6 +38,7 @@ final class StepDownMonitor {
     private final RatisSuccession succession;
     private final RatisSettings.Timing timing;
     private final CommitStall stall = new CommitStall();
+    private final SuccessorSearch search;
     private long leadingTerm = -1;
 
     /** When this member became leader, or was last asked to step down. */
@@ -54,9 +56,11 @@ final class StepDownMonitor {
         this.membership = membership;
         this.succession = succession;
         this.timing = timing;
+        this.search = new SuccessorSearch(voter -> TrialElections.of(division).couldSucceed(division, voter));
     }
 
-    void tick() {
+    /** Checks once. {@code diskStalledMs} is {@link DiskMonitor#stalledMs}, which also reveals an idle leader's stall. */
+    void tick(long diskStalledMs) {
         DivisionInfo info = division.getInfo();
         long term = info.getCurrentTerm();
         CommitStall.Sample log = sample();
@@ -64,17 +68,22 @@ final class StepDownMonitor {
         long currentTimeoutMs = division.properties().maxRpcTimeoutMs();
         long timeoutMs = info.isLeaderReady() ? timing.electionTimeoutMaxMs() : currentTimeoutMs;
         long nowMs = TimeUnit.NANOSECONDS.toMillis(Timestamp.currentTimeNanos());
-        Optional<CommitStall.Cause> cause = stall.observe(log, nowMs, timeoutMs);
-        if (!log.isLeader()) {
-            return;
-        }
-        long silenceMaxMs = 2 * currentTimeoutMs;
-        if (term != leadingTerm) {
+        if (log.isLeader() && term != leadingTerm) {
             leadingTerm = term;
             since = Timestamp.currentTime();
-        } else if (cause.isPresent() && since.elapsedTimeMs() >= 2 * timeoutMs) {
-            resign(log, term, cause.get());
-        } else if (since.elapsedTimeMs() > silenceMaxMs
+        }
+        Optional<CommitStall.Cause> cause = stall.observe(log, nowMs, timeoutMs)
+                .or(() -> diskStalledMs > 0 ? Optional.of(CommitStall.Cause.DISK) : Optional.empty())
+                .filter(found -> log.isLeader() && since.elapsedTimeMs() >= CommitStall.toleratedMs(timeoutMs));
+        long stalledMs = Math.max(stall.stalledMs(), diskStalledMs);
+        List<RaftPeerId> winners =
+                search.poll(cause.isPresent() ? responsiveVoters() : List.of(), stalledMs, nowMs, timeoutMs);
+        Optional<RaftPeerId> successor = cause.flatMap(found -> CommitStall.successor(log, found, winners));
+        long silenceMaxMs = 2 * currentTimeoutMs;
+        if (successor.isPresent()) {
+            resign(term, cause.orElseThrow(), stalledMs, successor.get());
+        } else if (log.isLeader()
+                && since.elapsedTimeMs() > silenceMaxMs
                 && !log.hasQuorumWith(follower -> follower.silentMs() <= silenceMaxMs)) {
             LOG.warn("event=majority_lost term={} silent_ms={}: stepping down", term, silenceMaxMs);
             stepDown();
@@ -100,20 +109,17 @@ final class StepDownMonitor {
      * Steps down and nominates a successor. Ratis's leadership transfer needs a successor with the whole log, which the
      * stall may prevent.
      */
-    private void resign(CommitStall.Sample log, long term, CommitStall.Cause cause) {
-        // The successor is chosen first, because stepping down discards the followers' status.
-        Optional<RaftPeerId> successor =
-                CommitStall.successor(log, cause, shuffledVoters(), timing.electionTimeoutMaxMs());
+    private void resign(long term, CommitStall.Cause cause, long stalledMs, RaftPeerId successor) {
         abstention.resigned();
         stepDown();
-        successor.ifPresent(voter -> Daemons.create("grove-raft-resign", () -> succession.nominate(voter, term))
-                .start());
+        Daemons.create("grove-raft-resign", () -> succession.nominate(successor, term))
+                .start();
         LOG.warn(
                 "event=commit_stalled term={} cause={} for_ms={} successor={}: stepping down",
                 term,
                 cause.name().toLowerCase(Locale.ROOT),
-                stall.stalledMs(),
-                successor.map(RaftPeerId::toString).orElse("none"));
+                stalledMs,
+                successor);
     }
 
     private void stepDown() {
@@ -122,10 +128,13 @@ final class StepDownMonitor {
     }
 
     /** Ties between successors are broken randomly, so that two faulty members do not keep alternating. */
-    private List<RaftPeerId> shuffledVoters() {
+    private List<RaftPeerId> responsiveVoters() {
         List<RaftPeer> voters = new ArrayList<>(division.getRaftConf().getCurrentPeers());
         Collections.shuffle(voters);
-        return voters.stream().map(RaftPeer::getId).toList();
+        return voters.stream()
+                .map(RaftPeer::getId)
+                .filter(voter -> followers.status(voter).silentMs() <= timing.electionTimeoutMaxMs())
+                .toList();
     }
 
     /** See {@link CommitStall#stalledMs}. Any thread may call this. */

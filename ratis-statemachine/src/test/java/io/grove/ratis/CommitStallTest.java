@@ -48,11 +48,10 @@ class CommitStallTest {
 
     /** The successor's position among these followers, from 1. */
     private Optional<String> successor(Cause cause, FollowerStatus... followers) {
-        List<RaftPeerId> voters = IntStream.rangeClosed(0, followers.length)
+        List<RaftPeerId> voters = IntStream.rangeClosed(1, followers.length)
                 .mapToObj(i -> RaftPeerId.valueOf(Integer.toString(i)))
                 .toList();
-        return CommitStall.successor(sample(followers), cause, voters, TIMEOUT_MS)
-                .map(RaftPeerId::toString);
+        return CommitStall.successor(sample(followers), cause, voters).map(RaftPeerId::toString);
     }
 
     /** Observes these followers for a number of election timeouts, or until a stall cause is reported. */
@@ -66,8 +65,8 @@ class CommitStallTest {
     }
 
     @Test
-    void entriesThatReachNoMajorityEndTheLeadershipAfterTwoTimeouts() {
-        assertThat(observe(2, HEARTBEATS_ONLY, HEARTBEATS_ONLY)).isEmpty();
+    void entriesThatReachNoMajorityAreBlamedOnTheLeaderInTheSecondTimeout() {
+        assertThat(observe(1, HEARTBEATS_ONLY, HEARTBEATS_ONLY)).isEmpty();
         assertThat(observe(1, HEARTBEATS_ONLY, HEARTBEATS_ONLY)).hasValue(Cause.NETWORK);
     }
 
@@ -85,7 +84,6 @@ class CommitStallTest {
         FollowerStatus longer = new FollowerStatus(commitIndex, 0, Delivery.BLOCKED);
         assertThat(successor(Cause.NETWORK, SYNCED, HEARTBEATS_ONLY, longer, HEARTBEATS_ONLY))
                 .hasValue("3");
-        assertThat(successor(Cause.NETWORK, SYNCED, SLOW_DISK, DOWN, DOWN)).hasValue("1");
         assertThat(successor(Cause.DISK, HEARTBEATS_ONLY, SYNCED)).hasValue("2");
     }
 
@@ -116,10 +114,10 @@ class CommitStallTest {
     }
 
     @Test
-    void theLeadersDiskIsBlamedOnlyTwoTimeoutsAfterTheOthersHaveSynced() {
+    void theLeadersDiskIsBlamedOnlyInTheSecondTimeoutAfterTheOthersHaveSynced() {
         isSynced = false;
         assertThat(observe(100, SLOW_DISK, SLOW_DISK)).isEmpty();
-        assertThat(observe(2, SYNCED, SYNCED)).isEmpty();
+        assertThat(observe(1, SYNCED, SYNCED)).isEmpty();
         assertThat(observe(1, SYNCED, SYNCED)).hasValue(Cause.DISK);
     }
 
@@ -127,7 +125,7 @@ class CommitStallTest {
     void aSlowLeaderThatCommitsStays() {
         isSynced = false;
         for (; commitIndex < 100; commitIndex++) {
-            assertThat(observe(2, SYNCED, SYNCED)).isEmpty();
+            assertThat(observe(1, SYNCED, SYNCED)).isEmpty();
         }
     }
 

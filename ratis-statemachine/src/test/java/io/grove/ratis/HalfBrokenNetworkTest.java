@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.grove.ratis.StallingLinks.Traffic;
 import io.grove.ratis.directory.RatisSettings;
+import io.grove.ratis.transport.TrialElections;
 import io.grove.replication.MemberId;
 import io.grove.replication.MemberStream;
 import io.grove.replication.StalledException;
@@ -16,7 +17,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.apache.ratis.util.Timestamp;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,8 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class HalfBrokenNetworkTest {
     private static final int ELECTION_MAX_MS = 1_200;
 
-    private static final RatisSettings.Timing TIMING =
-            new RatisSettings.Timing(900, ELECTION_MAX_MS, 60_000, 60_000, 0);
+    private static final RatisSettings.Timing TIMING = new RatisSettings.Timing(900, ELECTION_MAX_MS, 2_000, 60_000, 0);
 
     /** A member with these timeouts becomes a candidate only if it is nominated. */
     private static final RatisSettings.Timing WITHOUT_TIMER = RatisSettings.Timing.ofElections(300_000, 600_000);
@@ -186,24 +185,41 @@ class HalfBrokenNetworkTest {
                         .anyMatch(follower -> follower.silenceMs() > 2 * ELECTION_MAX_MS));
     }
 
-    /** The former leader has the longest log, so it is the only member that can win here. */
     @Test
-    void aLeaderThatCouldNotCommitDelaysItsNextCandidacy() throws Exception {
+    void aLeaderWhoseOnlyFollowerReceivesNoEntriesStays() throws Exception {
         start();
         group.kill(group.idOf(followers.get(1)));
-        TestMember follower = followers.get(0);
-        links.impair(to(follower), Impairment.MTU_BLACK_HOLE);
-        Timestamp begin = Timestamp.currentTime();
-        assertThat(leader.node.propose(TestMember.batch(3_000, "/large")))
-                .failsWithin(TestGroup.LIMIT)
-                .withThrowableOfType(ExecutionException.class);
+        links.impair(to(followers.get(0)), Impairment.MTU_BLACK_HOLE);
 
-        links.impair(to(follower), Impairment.NONE);
+        assertTheLeaderStaysUntil(() -> links.impair(to(followers.get(0)), Impairment.NONE));
+    }
 
-        assertThat(group.awaitLeader()).isSameAs(leader);
-        group.awaitEqual(2);
-        // The leader has led for two election timeouts without committing, and then delayed its candidacy for three.
-        assertThat(begin.elapsedTimeMs()).isGreaterThan(5 * ELECTION_MAX_MS);
+    @Test
+    void aLeaderWhoseDiskStallsStaysIfAVoterIsDown() throws Exception {
+        start();
+        group.kill(group.idOf(followers.get(1)));
+        leader.stallDisk(disksContinue);
+
+        assertTheLeaderStaysUntil(() -> disksContinue.complete(null));
+    }
+
+    /** The followers acknowledge the entry, and their disks stall just afterwards. */
+    @Test
+    void aLeaderWhoseDiskStallsStaysIfAFollowerCannotSyncAnyMore() throws Exception {
+        start();
+        leader.stallDisk(disksContinue);
+        TrialElections.of(followers.get(0).division()).checkDiskWith(() -> disksContinue.thenApply(done -> true));
+
+        assertTheLeaderStaysUntil(() -> disksContinue.complete(null));
+    }
+
+    private void assertTheLeaderStaysUntil(Runnable cure) {
+        CompletableFuture<Void> write = leader.node.propose(TestMember.batch(3_000, "/large"));
+        await().atMost(TestGroup.LIMIT).until(() -> write.isDone() || commitStalledMs() > 3 * ELECTION_MAX_MS);
+        cure.run();
+
+        assertThat(write).succeedsWithin(TestGroup.LIMIT);
+        assertThat(group.term()).isEqualTo(term);
     }
 
     @Test
@@ -234,7 +250,7 @@ class HalfBrokenNetworkTest {
 
         await().atMost(TestGroup.LIMIT)
                 .until(() -> nominated.division().getInfo().isFollower());
-        assertThat(nominated.node.status().term()).isEqualTo(term + 2);
+        assertThat(nominated.node.status().term()).isEqualTo(term + 1);
     }
 
     @Test

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -103,6 +104,24 @@ public final class ElectionState {
     /** The member for which this member voted in the current term; null if none. */
     public @Nullable RaftPeerId votedFor() {
         return (RaftPeerId) GET_VOTE.call(state);
+    }
+
+    /**
+     * Makes a candidate a follower, without changing its term or vote.
+     *
+     * @return completes when the election thread has exited, which needs the division's lock
+     */
+    public CompletableFuture<?> endCandidacy() {
+        return (CompletableFuture<?>) Objects.requireNonNull(FOLLOW.call(division, 0L, false, "another member"));
+    }
+
+    /** Writes the term and the vote, unless they are written already. */
+    public void persist() throws IOException {
+        try {
+            PERSIST.call(state);
+        } catch (UncheckedIOException e) {
+            throw new IOException("the term and the vote could not be written", e);
+        }
     }
 
     /**

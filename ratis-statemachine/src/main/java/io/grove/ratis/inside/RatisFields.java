@@ -6,7 +6,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads and writes private fields of Ratis's objects, where Ratis has no setting. None of Grove's guarantees depends on
+ * Reads and writes private fields of Ratis's objects, where Ratis has no setting. Safety never depends on
  * such a write: if the JVM rejects it, the member logs that and keeps Ratis's default behavior.
  */
 final class RatisFields {

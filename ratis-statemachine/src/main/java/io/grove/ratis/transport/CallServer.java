@@ -202,6 +202,11 @@ final class CallServer {
                 link.out().write(Frame.encode(Frame.RESPONSE, new byte[0]));
             } else if (request.code() == RaftCall.TELL_COMMIT.code() || request.code() == RaftCall.TELL_SYNCED.code()) {
                 receive(request);
+            } else if (request.code() == RaftCall.REQUEST_VOTE.code()) {
+                // A vote waits for the disk. Meanwhile this thread answers the candidate's probes.
+                Frame vote = request;
+                Daemons.create("grove-raft-vote", () -> reply(vote, link, receipts))
+                        .start();
             } else {
                 reply(request, link, receipts);
             }

@@ -196,8 +196,10 @@ final class FollowerAppender extends LogAppenderBase {
     }
 
     private long heartbeatWaitMs() {
-        long confirmationMs = window.hasCapacityForHeartbeat() ? heartbeats.confirmationWaitMs() : Long.MAX_VALUE;
-        return Math.min(heartbeats.keepAliveWaitMs(), confirmationMs);
+        long queuedMs = window.hasCapacityForHeartbeat()
+                ? Math.min(heartbeats.confirmationWaitMs(), heartbeats.idleWaitMs())
+                : Long.MAX_VALUE;
+        return Math.min(heartbeats.keepAliveWaitMs(), queuedMs);
     }
 
     @Override

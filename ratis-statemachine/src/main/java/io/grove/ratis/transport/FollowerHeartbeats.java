@@ -63,6 +63,14 @@ final class FollowerHeartbeats {
                 electionTimeoutMinMs / 4 - follower.getLastHeartbeatSendTime().elapsedTimeMs());
     }
 
+    /**
+     * Milliseconds until the follower has been sent nothing for too long. A distant follower's replies say nothing about
+     * that, because they answer requests of a round trip ago.
+     */
+    long idleWaitMs() {
+        return electionTimeoutMinMs / 2 - TimeUnit.NANOSECONDS.toMillis(Timestamp.currentTimeNanos() - sentNanos);
+    }
+
     /** Milliseconds until a read or a lease renewal needs a heartbeat. */
     long confirmationWaitMs() {
         return Math.min(roundBeats.waitMs(), majority.beatWaitMs(sentNanos));

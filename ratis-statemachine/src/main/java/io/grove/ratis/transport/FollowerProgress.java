@@ -18,6 +18,7 @@ final class FollowerProgress {
     private volatile Timestamp advanced = Timestamp.currentTime();
     private volatile Timestamp acknowledged = advanced;
     private volatile Timestamp polled = advanced;
+    private boolean hasReceipt;
 
     FollowerProgress(FollowerInfo follower, SilenceRule silence) {
         this.follower = follower;
@@ -27,6 +28,7 @@ final class FollowerProgress {
 
     void connected() {
         failures.opened();
+        hasReceipt = false;
     }
 
     /** Records a failed connection, and returns the number of consecutive ones. */
@@ -48,14 +50,18 @@ final class FollowerProgress {
     }
 
     /**
-     * Records the follower's report that data is arriving. That keeps the leader from stepping down, but has no term,
-     * so it never confirms leadership to a {@link Majority}.
+     * Records the follower's report that data is arriving, or that a request is waiting for its disk. That keeps the
+     * leader from stepping down, but has no term, so it never confirms leadership to a {@link Majority}.
      */
     void received(Receipt receipt) {
         if (receipt == Receipt.RECEIVING) {
             advanced = Timestamp.currentTime();
+        }
+        // Each connection begins with a receipt, even if the follower then rejects every request.
+        if (hasReceipt || receipt == Receipt.RECEIVING) {
             follower.updateLastRpcResponseTime();
         }
+        hasReceipt = true;
     }
 
     /** The time since the last acknowledgement if the link is broken; otherwise 0. */

@@ -1,6 +1,6 @@
 package io.grove.ratis.transport;
 
-import io.grove.file.Fsync;
+import io.grove.ratis.transport.connection.SpareLinks;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -24,6 +24,7 @@ import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import org.apache.ratis.server.protocol.RaftServerProtocol;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.ProtoUtils;
+import org.apache.ratis.util.function.CheckedSupplier;
 
 /**
  * Handles Raft RPCs from other members, and closes the races in which Ratis 3.3.0 has checked a condition but not yet
@@ -35,8 +36,7 @@ import org.apache.ratis.util.ProtoUtils;
  *       class holds the lock until the entries are in the log, and replies NOT_LEADER if the term has changed before
  *       they were on disk.
  *   <li><b>Truncation.</b> See {@link FollowerLog}.
- *   <li><b>Vote.</b> Ratis decides and writes in one step, but does not sync the directory, so a power failure could
- *       revert the vote. This class syncs the directory before it replies, and before this member requests votes.
+ *   <li><b>Term and vote.</b> See {@link TermGuard}. No reply states a term or a vote that is not on disk.
  *   <li><b>Snapshot.</b> See {@link SnapshotReceiver}.
  *   <li><b>Becoming leader.</b> Ratis counts the votes without the lock, and then becomes leader under it. The state
  *       machine checks that no other term has begun.
@@ -54,18 +54,21 @@ final class GuardedServer
         implements RaftServerProtocol, RaftServerAsynchronousProtocol, RaftRequestHandler.Confirmation {
     private final RaftServer server;
     private final Incarnations admissions;
-    private final Votes votes = new Votes();
+    private final Voter voter;
+    private final TermGuard terms;
     private final ApplyBacklog backlog = new ApplyBacklog();
     private final FollowerLog log = new FollowerLog();
     private final SnapshotReceiver snapshots;
 
-    GuardedServer(RaftServer server, Incarnations admissions) {
+    GuardedServer(RaftServer server, TransportSettings settings) {
         this.server = server;
-        this.admissions = admissions;
+        this.admissions = new Incarnations(settings.admission());
+        this.voter = new Voter(settings.silence().shortestLimitMs());
+        this.terms = voter.terms();
         this.snapshots = new SnapshotReceiver(server, this::candidacy);
     }
 
-    private RaftServer.Division division(RaftRpcRequestProto request) throws IOException {
+    RaftServer.Division division(RaftRpcRequestProto request) throws IOException {
         RaftGroupId group = ProtoUtils.toRaftGroupId(request.getRaftGroupId());
         return server.getDivision(group);
     }
@@ -84,9 +87,13 @@ final class GuardedServer
         return division;
     }
 
+    Voter voter() {
+        return voter;
+    }
+
     /**
      * Adds the sender's and the receiver's admission numbers (see {@link Incarnations}) to this member's own vote
-     * request, after syncing its vote to disk.
+     * request.
      */
     RequestVoteRequestProto own(RequestVoteRequestProto request) throws IOException {
         RaftRpcRequestProto head = request.getServerRequest();
@@ -94,20 +101,41 @@ final class GuardedServer
         // Updates the role and the election timer, because this member may have written the current member list itself,
         // as a leader.
         candidacy(division(head)).update();
-        forceVote(request);
         return request.toBuilder()
                 .setServerRequest(admissions.signed(division(head), head))
                 .build();
+    }
+
+    /** Handles a leader's request after storing its term, so that the log never has a later term than the disk. */
+    private <T> T fromLeader(
+            RaftServer.Division division, RaftRpcRequestProto head, long term, CheckedSupplier<T, IOException> handler)
+            throws IOException {
+        voter.leaderHeard(division, term);
+        if (term < division.getInfo().getCurrentTerm()) {
+            terms.syncTerm(division);
+            return handler.get();
+        }
+        return terms.change(division, () -> {
+            if (term > division.getInfo().getCurrentTerm()) {
+                RoleChange.follow(division, head, term);
+            }
+            terms.syncTerm(division);
+            return handler.get();
+        });
     }
 
     @Override
     public CompletableFuture<AppendEntriesReplyProto> appendEntriesAsync(AppendEntriesRequestProto request)
             throws IOException {
         RaftServer.Division division = asked(request.getServerRequest());
-        votes.leaderHeard(division, request.getLeaderTerm());
-        RaftServerAsynchronousProtocol ratis = (RaftServerAsynchronousProtocol) division;
+        return fromLeader(
+                division, request.getServerRequest(), request.getLeaderTerm(), () -> append(division, request));
+    }
+
+    private CompletableFuture<AppendEntriesReplyProto> append(
+            RaftServer.Division division, AppendEntriesRequestProto request) throws IOException {
         if (request.getEntriesCount() == 0) {
-            return ratis.appendEntriesAsync(request);
+            return ((RaftServerAsynchronousProtocol) division).appendEntriesAsync(request);
         }
         return appendAsFollower(division, request).thenCompose(reply -> backlog.response(division, request, reply));
     }
@@ -170,13 +198,29 @@ final class GuardedServer
             if (request.getEntriesCount() > 0 && division.getRaftLog().getFlushIndex() < reply.getMatchIndex()) {
                 throw new IOException("entry " + reply.getMatchIndex() + " is not on the disk yet");
             }
-            // Corrects the reply's term, because Ratis replies to the first request of a term with the previous term.
-            return reply.getTerm() == term
-                    ? reply
-                    : reply.toBuilder().setTerm(term).build();
+            return reply;
         } catch (IOException e) {
             throw new CompletionException(e);
         }
+    }
+
+    /** A later term may have begun since the request arrived. The calling thread must not wait for the disk. */
+    @Override
+    public CompletableFuture<AppendEntriesReplyProto> whenSendable(
+            AppendEntriesRequestProto request, AppendEntriesReplyProto reply) {
+        if (terms.isSynced(reply.getTerm())) {
+            return CompletableFuture.completedFuture(reply);
+        }
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        terms.syncTerm(division(request.getServerRequest()));
+                        return reply;
+                    } catch (IOException e) {
+                        throw new CompletionException(e);
+                    }
+                },
+                SpareLinks::onNewThread);
     }
 
     private static AppendEntriesReplyProto notLeader(AppendEntriesReplyProto reply, long term) {
@@ -191,31 +235,29 @@ final class GuardedServer
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
         RaftServer.Division division = askedAsVoter(request.getServerRequest());
-        RequestVoteReplyProto reply = votes.respond(division, candidacy(division), request);
-        if (reply.getServerReply().getSuccess()) {
-            forceVote(request);
-        }
-        return reply;
-    }
-
-    /** Syncs the vote to disk, whether this or another member has sent the request. */
-    private void forceVote(RequestVoteRequestProto request) throws IOException {
-        if (!request.getPreVote()) {
-            Fsync.sync(LogCut.directoryOf(division(request.getServerRequest())));
-        }
+        return voter.respond(division, candidacy(division), request);
     }
 
     @Override
     public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) throws IOException {
         RaftServer.Division division = asked(request.getServerRequest());
-        votes.leaderHeard(division, request.getLeaderTerm());
-        return snapshots.install(division, request);
+        InstallSnapshotReplyProto reply = fromLeader(
+                division,
+                request.getServerRequest(),
+                request.getLeaderTerm(),
+                () -> snapshots.install(division, request));
+        terms.syncTerm(division);
+        return reply;
     }
 
     @Override
     public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
             throws IOException {
-        return server.startLeaderElection(request);
+        RaftServer.Division division = division(request.getServerRequest());
+        // A leader repeats this request, which must not end the candidacy that it has started.
+        return division.getInfo().isCandidate()
+                ? StartLeaderElectionReplyProto.getDefaultInstance()
+                : terms.change(division, () -> server.startLeaderElection(request));
     }
 
     @Override

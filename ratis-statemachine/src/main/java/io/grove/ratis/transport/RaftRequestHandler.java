@@ -32,6 +32,12 @@ final class RaftRequestHandler implements CallServer.RequestHandler {
     interface Confirmation {
         /** Returns the reply, or a new one if conditions have changed since Ratis created it. */
         AppendEntriesReplyProto confirm(AppendEntriesRequestProto request, AppendEntriesReplyProto reply);
+
+        /** Completes when the confirmed reply may be sent. */
+        default CompletableFuture<AppendEntriesReplyProto> whenSendable(
+                AppendEntriesRequestProto request, AppendEntriesReplyProto reply) {
+            return CompletableFuture.completedFuture(reply);
+        }
     }
 
     RaftRequestHandler(
@@ -53,7 +59,8 @@ final class RaftRequestHandler implements CallServer.RequestHandler {
             appendReceived.run();
             CompletableFuture<AppendEntriesReplyProto> response =
                     append.getEntriesCount() == 0 ? asynchronous.appendEntriesAsync(append) : append(append);
-            return response.thenApply(reply -> confirmation.confirm(append, reply));
+            return response.thenCompose(
+                    reply -> confirmation.whenSendable(append, confirmation.confirm(append, reply)));
         } else if (request.code() == RaftCall.REQUEST_VOTE.code()) {
             return done(server.requestVote(RaftCall.REQUEST_VOTE.requests().parseFrom(request.body())));
         } else if (request.code() == RaftCall.INSTALL_SNAPSHOT.code()) {

@@ -64,15 +64,21 @@ final class Receipts implements StreamMonitor, AutoCloseable {
 
     /** Responds to a probe, and starts the timer at the first one. */
     synchronized void probed(byte[] body) throws IOException {
+        // A connection may be set up twice, because the winner of an election reuses it for entries.
+        if (timer == null || body.length > 0) {
+            setUp(Probe.decode(body));
+        }
+        output.send(Receipt.ALIVE.encode());
+        sent();
+    }
+
+    private void setUp(Probe probe) {
+        heartbeat = probe.heartbeat().length == 0 ? null : new Frame(Probe.CODE, probe.heartbeat());
         if (timer == null) {
-            Probe probe = Probe.decode(body);
-            heartbeat = probe.heartbeat().length == 0 ? null : new Frame(Probe.CODE, probe.heartbeat());
             long periodMs = Math.max(1, probe.silenceMaxMs() / CHECKS_PER_LIMIT);
             timer = Daemons.timer("grove-raft-receipts");
             Future<?> unused = timer.scheduleWithFixedDelay(this::check, periodMs, periodMs, TimeUnit.MILLISECONDS);
         }
-        output.send(Receipt.ALIVE.encode());
-        sent();
     }
 
     /** Switches the connection to a non-blocking {@link EntryStream}, never while a receipt is being written. */

@@ -37,14 +37,17 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpc;
+import org.apache.ratis.thirdparty.com.google.protobuf.BoolValue;
 import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
 import org.apache.ratis.thirdparty.com.google.protobuf.Int32Value;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.apache.ratis.util.function.CheckedFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,10 +68,11 @@ final class SocketTransport implements RaftServerRpc, MemberStreams {
     private final Map<RaftPeerId, Set<Closeable>> connections = new ConcurrentHashMap<>();
     private final Set<RaftPeerId> routesFailed = ConcurrentHashMap.newKeySet();
     private final SpareLinks spares;
+    private final TrialElections trials;
     private final Standby standby = new Standby(this::otherVoters, this::prepare, this::askToStandBy);
 
     SocketTransport(RpcType type, RaftServer server, TransportSettings settings) {
-        this(type, new GuardedServer(server, new Incarnations(settings.admission())), settings);
+        this(type, new GuardedServer(server, settings), settings);
     }
 
     private SocketTransport(RpcType type, GuardedServer server, TransportSettings settings) {
@@ -88,12 +92,22 @@ final class SocketTransport implements RaftServerRpc, MemberStreams {
         // Idle connections are kept for twice the request timeout. So they last until the next election has begun,
         // because the request timeout is no shorter than an election timeout.
         this.spares = new SpareLinks(2L * settings.requestTimeoutMs());
+        this.trials = new TrialElections(
+                server, (peer, call, request) -> askPatiently(peer, call, request, () -> {}), standby::isStopping);
     }
 
     private CompletableFuture<? extends MessageLite> reply(Frame request, CallServer.RequestHandler others)
             throws IOException {
         if (request.code() == RaftCall.STAND_BY.code()) {
             return standby.respond().thenApply(Int32Value::of);
+        }
+        if (request.code() == RaftCall.TRIAL_ELECTION.code()) {
+            return trials.stand(RaftCall.TRIAL_ELECTION.requests().parseFrom(request.body()))
+                    .thenApply(BoolValue::of);
+        }
+        if (request.code() == RaftCall.TRIAL_VOTE.code()) {
+            return trials.vote(RaftCall.TRIAL_VOTE.requests().parseFrom(request.body()))
+                    .thenApply(BoolValue::of);
         }
         if (request.code() == Probe.CODE) {
             // A heartbeat that was replayed locally only restarts the election timer. It bypasses the other handlers,
@@ -122,11 +136,6 @@ final class SocketTransport implements RaftServerRpc, MemberStreams {
     @Override
     public void addRaftPeers(Collection<RaftPeer> peers) {
         addresses.add(peers);
-    }
-
-    /** A new connection for requests; the caller has to {@link #disconnect} it. */
-    PeerConnection connect(RaftPeerId peer) throws IOException {
-        return kept(peer, new PeerConnection(open(peer), settings.messageBytesMax()));
     }
 
     /**
@@ -253,12 +262,32 @@ final class SocketTransport implements RaftServerRpc, MemberStreams {
 
     private <Q extends MessageLite, A extends MessageLite> A ask(RaftPeerId peer, RaftCall<Q, A> call, Q request)
             throws IOException {
-        PeerConnection connection = connect(peer);
+        return call.response(exchange(
+                peer, open(peer), connection -> connection.ask(call.encode(request), settings.requestTimeoutMs())));
+    }
+
+    /**
+     * Waits for the response for as long as the other member shows that it is running. The connection attempt outlasts
+     * an interrupt, so that the next election can use its result.
+     */
+    private <Q extends MessageLite> Frame askPatiently(
+            RaftPeerId peer, RaftCall<Q, ?> call, Q request, Runnable connected) throws IOException {
+        return exchange(peer, spares.takeOrAwait(peer, () -> dial(peer)), connection -> {
+            connected.run();
+            return connection.askPatiently(
+                    call.encode(request), settings.silence().shortestLimitMs(), settings.requestTimeoutMs());
+        });
+    }
+
+    /** Uses a connection for one request, and keeps it as a spare if the request gets a response. */
+    private Frame exchange(RaftPeerId peer, Link link, CheckedFunction<PeerConnection, Frame, IOException> request)
+            throws IOException {
+        PeerConnection connection = kept(peer, new PeerConnection(link, settings.messageBytesMax()));
         boolean hasResponded = false;
         try {
-            A reply = connection.ask(call, request, settings.requestTimeoutMs());
-            hasResponded = true;
-            return reply;
+            Frame response = request.apply(connection);
+            hasResponded = response.code() == Frame.RESPONSE;
+            return response;
         } finally {
             if (hasResponded && connections.getOrDefault(peer, Set.of()).remove(connection)) {
                 spares.keep(peer, connection.link());
@@ -270,12 +299,17 @@ final class SocketTransport implements RaftServerRpc, MemberStreams {
 
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
-        if (request.getPreVote()) {
-            settings.abstention().checkPreVote();
-        } else {
-            settings.abstention().checkVote(request.getCandidateTerm());
-        }
-        return ask(request.getServerRequest(), RaftCall.REQUEST_VOTE, server.own(request));
+        RaftRpcRequestProto head = request.getServerRequest();
+        return server.voter().ask(server.division(head), request, connected -> {
+            if (request.getPreVote()) {
+                settings.abstention().checkPreVote();
+            } else {
+                settings.abstention().checkVote(request.getCandidateTerm());
+            }
+            RaftPeerId voter = RaftPeerId.valueOf(head.getReplyId());
+            return RaftCall.REQUEST_VOTE.response(
+                    askPatiently(voter, RaftCall.REQUEST_VOTE, server.own(request), connected));
+        });
     }
 
     @Override
@@ -292,6 +326,16 @@ final class SocketTransport implements RaftServerRpc, MemberStreams {
     public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
             throws IOException {
         return ask(request.getServerRequest(), RaftCall.START_ELECTION, request);
+    }
+
+    TrialElections trials() {
+        return trials;
+    }
+
+    /** Called by Ratis when this member's leadership ends. */
+    @Override
+    public void notifyNotLeader(RaftGroupId group) {
+        server.voter().leaderKnown();
     }
 
     Standby standby() {
@@ -329,6 +373,7 @@ final class SocketTransport implements RaftServerRpc, MemberStreams {
 
     @Override
     public void close() {
+        server.voter().close();
         calls.close();
         spares.close();
         addresses.close();

@@ -53,6 +53,10 @@ public final class Standby {
         isStopping = true;
     }
 
+    boolean isStopping() {
+        return isStopping;
+    }
+
     /**
      * Asks a voter to prepare.
      *

@@ -28,11 +28,18 @@ final class Votes {
 
     private volatile long leaderHeardNanos = Timestamp.currentTimeNanos();
 
-    /** Records contact with a leader. Must be called for each request from a leader. */
-    void leaderHeard(RaftServer.Division division, long term) {
-        if (term >= division.getInfo().getCurrentTerm()) {
-            leaderHeardNanos = Timestamp.currentTimeNanos();
-        }
+    /** Records contact with the leader of the current term, or of a later one. */
+    void leaderHeard() {
+        leaderHeardNanos = Timestamp.currentTimeNanos();
+    }
+
+    /**
+     * Whether the member can vote now. It must not while a snapshot is being loaded, because Ratis then reports the end
+     * of the previous snapshot as the end of its log.
+     */
+    static boolean canVote(RaftServer.Division division) {
+        return division.getInfo().isAlive()
+                && division.getStateMachine().getLifeCycleState() == LifeCycle.State.RUNNING;
     }
 
     /** Decides a vote request. A granted vote is written, but its directory is not synced yet. */
@@ -41,10 +48,7 @@ final class Votes {
         RaftPeerId candidate = RaftPeerId.valueOf(request.getServerRequest().getRequestorId());
         candidacy.update();
         synchronized (division) {
-            if (!division.getInfo().isAlive()
-                    || division.getStateMachine().getLifeCycleState() != LifeCycle.State.RUNNING) {
-                // The member must not vote while a snapshot is being loaded, because Ratis then reports the end of the
-                // previous snapshot as the end of its log.
+            if (!canVote(division)) {
                 throw new IOException("member " + division.getId() + " is stopping or loading a snapshot");
             }
             RaftConfiguration list = division.getRaftConf();
@@ -84,6 +88,15 @@ final class Votes {
             state.stopTimer();
             LOG.info("event=vote_beyond_member_list candidate={} term={}", candidate, request.getCandidateTerm());
         }
+        return reply(division, request, isGranted)
+                .setTerm(division.getInfo().getCurrentTerm())
+                .setLastEntry(last.toProto())
+                .build();
+    }
+
+    /** A reply that still lacks its term. */
+    static RequestVoteReplyProto.Builder reply(
+            RaftServer.Division division, RequestVoteRequestProto request, boolean isGranted) {
         RaftRpcRequestProto head = request.getServerRequest();
         return RequestVoteReplyProto.newBuilder()
                 .setServerReply(RaftRpcReplyProto.newBuilder()
@@ -91,10 +104,7 @@ final class Votes {
                         .setReplyId(division.getId().toByteString())
                         .setRaftGroupId(head.getRaftGroupId())
                         .setCallId(head.getCallId())
-                        .setSuccess(isGranted))
-                .setTerm(division.getInfo().getCurrentTerm())
-                .setLastEntry(last.toProto())
-                .build();
+                        .setSuccess(isGranted));
     }
 
     private boolean hasOtherLeader(RaftServer.Division division, RaftPeerId candidate) {

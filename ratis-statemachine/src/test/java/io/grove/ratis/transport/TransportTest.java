@@ -299,7 +299,8 @@ class TransportTest {
     @Test
     void aConnectionThatItsSenderHasAbandonedIsClosed() throws Exception {
         try (PeerConnection connection = connect()) {
-            connection.ask(new Probe(40, new byte[0]).encode(), TIMEOUT_MS);
+            connection.link().channel().socket().setSoTimeout(TIMEOUT_MS);
+            connection.link().out().write(new Probe(40, new byte[0]).encode());
             DataInputStream in = new DataInputStream(connection.link().in());
 
             assertThatThrownBy(() -> {

@@ -35,7 +35,7 @@ public final class UnguardedRpcType implements RpcType {
         public RaftServerRpc newRaftServerRpc(RaftServer server) {
             return new SocketTransport(
                     rpcType,
-                    new GuardedServer(server, new Incarnations(settings.admission())),
+                    new GuardedServer(server, settings),
                     new RaftRequestHandler(server, server, settings.appendReceived(), (request, reply) -> reply),
                     settings);
         }

@@ -91,7 +91,7 @@ class DiskFaultIT {
     }
 
     @Test
-    void stalledLeaderHandsOverOrExitsAndStalledFollowerBlocksNoWrites() throws Exception {
+    void stalledLeaderIsReplacedAndStalledFollowerBlocksNoWrites() throws Exception {
         stallOfTheLeaderIsShort();
         stallOfAFollowerDelaysNoOther();
         assertNothingLost();
@@ -119,7 +119,6 @@ class DiskFaultIT {
         comesBack(leader);
     }
 
-    /** The leader transfers leadership or, if it cannot, stops. */
     private void stallOfTheLeaderIsShort() throws Exception {
         String leader = ensemble.awaitLeader(Distribution.longDeadline());
         Deadline deadline = Deadline.after(STALL_MAX.plus(STALENESS_MAX).multipliedBy(4));
@@ -129,11 +128,7 @@ class DiskFaultIT {
         log(Health.STALL, "written by the others", deadline);
 
         disks.get(leader).set(Health.GOOD);
-        ChildProcess process = ensemble.process(leader);
-        if (process.awaitExit(Deadline.after(STALL_MAX))) {
-            assertThat(process.exitCode()).as("%s", process.lastErrorLine()).isEqualTo(CANNOT_GO_ON);
-            comesBack(leader);
-        }
+        assertThat(ensemble.process(leader).isAlive()).isTrue();
         ensemble.awaitReady(Distribution.longDeadline());
     }
 

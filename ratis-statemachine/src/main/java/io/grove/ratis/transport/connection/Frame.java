@@ -30,6 +30,12 @@ public record Frame(int code, byte[] body) {
         return body;
     }
 
+    /** Whether this is the response of an earlier version, which does not know requests with this code. */
+    public boolean isUnknownCode(int requestCode) {
+        return code == FAILURE
+                && new String(body, StandardCharsets.UTF_8).endsWith("no request has the code " + requestCode);
+    }
+
     /** Encodes a message. */
     public static byte[] encode(int code, MessageLite message) {
         int length = message.getSerializedSize();

@@ -2,7 +2,6 @@ package io.grove.ratis.transport.connection;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
@@ -16,8 +15,6 @@ import java.util.Arrays;
 public record Probe(int silenceMaxMs, byte[] heartbeat) {
     /** The frame code, which follows those of {@link RaftCall}. */
     public static final int CODE = 13;
-
-    private static final String REJECTION = "no request has the code " + CODE;
 
     public static byte[] empty() {
         return Frame.encode(CODE, new byte[0]);
@@ -39,6 +36,6 @@ public record Probe(int silenceMaxMs, byte[] heartbeat) {
 
     /** Whether this is the reply of an earlier version, which does not understand probes. */
     public static boolean isRejection(Frame reply) {
-        return reply.code() == Frame.FAILURE && new String(reply.body(), StandardCharsets.UTF_8).endsWith(REJECTION);
+        return reply.isUnknownCode(CODE);
     }
 }

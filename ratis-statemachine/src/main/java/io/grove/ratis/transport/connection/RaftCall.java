@@ -9,6 +9,7 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.BoolValue;
 import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
 import org.apache.ratis.thirdparty.com.google.protobuf.Int32Value;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
@@ -50,6 +51,22 @@ public record RaftCall<Q extends MessageLite, A extends MessageLite>(
     /** Sends the leader's synced index in the commit index field, see {@code EarlyCommit}. It has no response. */
     public static final RaftCall<AppendEntriesRequestProto, Empty> TELL_SYNCED =
             new RaftCall<>(12, AppendEntriesRequestProto.parser(), Empty.parser());
+
+    /**
+     * Asks a follower whether it could replace the leader; see {@code TrialElections}. The preceding codes belong to
+     * {@link Probe}, {@link Receipt} and {@code RaftPortProbe}.
+     */
+    public static final RaftCall<RequestVoteRequestProto, BoolValue> TRIAL_ELECTION =
+            new RaftCall<>(17, RequestVoteRequestProto.parser(), BoolValue.parser());
+
+    /** Asks a voter whether it could vote for the sender, and store its entries. */
+    public static final RaftCall<RequestVoteRequestProto, BoolValue> TRIAL_VOTE =
+            new RaftCall<>(18, RequestVoteRequestProto.parser(), BoolValue.parser());
+
+    /** Encodes a request as a {@link Frame}. */
+    public byte[] encode(Q request) {
+        return Frame.encode(code, request);
+    }
 
     /** Parses the response; throws an exception if it reports a failure. */
     public A response(Frame frame) throws IOException {
