@@ -6,18 +6,19 @@ import io.grove.ensemble.EnsembleException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Delays the packets between members, with one process of {@code delay.c} in each network namespace. */
-final class Delays implements AutoCloseable {
+public final class Delays implements AutoCloseable {
     private static final String SOURCE = "delay.c";
 
-    private final List<Process> relays = new ArrayList<>();
+    private final Map<String, Process> relays = new ConcurrentHashMap<>();
 
     /** Gives each pair of members this round-trip time, and up to as much again as jitter. */
-    void start(Network network, int roundTripMs, Path directory) throws EnsembleException {
+    public void start(Network network, int roundTripMs, Path directory) throws EnsembleException {
         String process = directory.resolve("delay").toString();
         try {
             Tool.feed(relaySource(), "cc", "-O2", "-o", process, "-x", "c", "-");
@@ -25,19 +26,32 @@ final class Delays implements AutoCloseable {
                 Process relay = network.around(id, new ProcessBuilder(process))
                         .redirectErrorStream(true)
                         .start();
-                relays.add(relay);
+                relays.put(id, relay);
                 String line = relay.inputReader(UTF_8).readLine();
                 if (!"ready".equals(line)) {
                     throw new IOException(line);
                 }
-                relay.outputWriter(UTF_8)
-                        .append("%d %1$d\n".formatted(roundTripMs * 500L))
-                        .flush();
+                configure(relay, roundTripMs * 500L, roundTripMs * 500L);
                 network.routeToMembers(id, "delay");
             }
         } catch (IOException e) {
             throw new EnsembleException("packets cannot be delayed: " + e.getMessage());
         }
+    }
+
+    /** After {@link #start}, delays the packets that this member sends to other members, without jitter. */
+    public void set(String id, Duration oneWay) throws EnsembleException {
+        try {
+            configure(Objects.requireNonNull(relays.get(id), id), oneWay.toNanos() / 1_000, 0);
+        } catch (IOException e) {
+            throw new EnsembleException("packets cannot be delayed: " + e.getMessage());
+        }
+    }
+
+    private static void configure(Process relay, long delayMicros, long jitterMicros) throws IOException {
+        relay.outputWriter(UTF_8)
+                .append(delayMicros + " " + jitterMicros + "\n")
+                .flush();
     }
 
     /** Returns the relay's C source code. */
@@ -49,6 +63,6 @@ final class Delays implements AutoCloseable {
 
     @Override
     public void close() {
-        relays.forEach(Process::destroy);
+        relays.values().forEach(Process::destroy);
     }
 }

@@ -2,7 +2,10 @@ package io.grove.deploy.chaos.environment;
 
 import io.grove.deploy.chaos.environment.Network.Drop;
 import io.grove.ensemble.EnsembleException;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
@@ -13,6 +16,8 @@ import java.util.stream.Collectors;
 public final class LinkFaults {
     /** The size of the largest packet that passes an MTU black hole. */
     public static final int PACKET_BYTES_MAX = 1_400;
+
+    private static final Duration SHORT_QUEUE = Duration.ofMillis(50);
 
     /** Supplies a new conntrack mark for each fault, because connections keep the marks that earlier faults set. */
     private static final AtomicInteger MARKS = new AtomicInteger();
@@ -71,6 +76,17 @@ public final class LinkFaults {
         return drop(Network.between(List.of(one), List.of(other)));
     }
 
+    /**
+     * Drops a percentage of the packets at random.
+     *
+     * @param receivers the affected receivers, by sender
+     */
+    public Revert lose(Map<String, List<String>> receivers, int percent) throws EnsembleException {
+        return drop(receivers.entrySet().stream()
+                .flatMap(entry -> entry.getValue().stream().map(to -> new Drop(entry.getKey(), to, percent)))
+                .toList());
+    }
+
     private Revert drop(List<Drop> drops) throws EnsembleException {
         network.add(drops);
         return () -> network.remove(drops);
@@ -78,10 +94,24 @@ public final class LinkFaults {
 
     /** Limits the rate at which this member sends to all others, and at which each of them sends to this member. */
     public Revert limitBandwidth(String victim, int megabitsPerSecond) throws EnsembleException {
-        for (String id : ids) {
-            network.limit(id, id.equals(victim) ? others(victim) : List.of(victim), megabitsPerSecond);
+        Map<String, List<String>> receivers = new HashMap<>();
+        ids.forEach(id -> receivers.put(id, id.equals(victim) ? others(victim) : List.of(victim)));
+        return limitBandwidth(receivers, megabitsPerSecond, SHORT_QUEUE);
+    }
+
+    /**
+     * Limits the total rate at which each sender reaches its receivers.
+     *
+     * @param receivers the affected receivers, by sender
+     * @param queue the longest time for which a packet waits; further packets are dropped
+     */
+    public Revert limitBandwidth(Map<String, List<String>> receivers, int megabitsPerSecond, Duration queue)
+            throws EnsembleException {
+        List<String> senders = List.copyOf(receivers.keySet());
+        for (Map.Entry<String, List<String>> entry : receivers.entrySet()) {
+            network.limit(entry.getKey(), entry.getValue(), megabitsPerSecond, queue);
         }
-        return () -> ids.forEach(network::removeLimit);
+        return () -> senders.forEach(network::removeLimit);
     }
 
     private List<String> others(String id) {

@@ -2,6 +2,7 @@ package io.grove.deploy.chaos.environment;
 
 import io.grove.ensemble.EnsembleException;
 import io.grove.ensemble.MemberEnvironment;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -123,14 +124,14 @@ public final class Network implements MemberEnvironment, AutoCloseable {
         Tool.feed(commands.formatted(device, subnet, address(id)), "ip", "-n", prefix + id, "-batch", "-");
     }
 
-    /** Limits the total rate at which a member sends to these members, with a queue of 50 ms. */
-    void limit(String id, List<String> receivers, int megabitsPerSecond) throws EnsembleException {
+    /** Limits the total rate at which a member sends to these members, with a queue that holds this much time. */
+    void limit(String id, List<String> receivers, int megabitsPerSecond, Duration queue) throws EnsembleException {
         // HTB only selects the packets. TBF limits their rate, and splits large segments as a real link would.
         StringBuilder commands = new StringBuilder("""
                 qdisc add dev eth0 root handle 1: htb
                 class add dev eth0 parent 1: classid 1:1 htb rate 10gbit quantum 65536
-                qdisc add dev eth0 parent 1:1 tbf rate %dmbit burst 32k latency 50ms
-                """.formatted(megabitsPerSecond));
+                qdisc add dev eth0 parent 1:1 tbf rate %dmbit burst 32k latency %dms
+                """.formatted(megabitsPerSecond, queue.toMillis()));
         for (String receiver : receivers) {
             commands.append("filter add dev eth0 parent 1: protocol ip u32 match ip dst %s flowid 1:1\n"
                     .formatted(address(receiver)));
