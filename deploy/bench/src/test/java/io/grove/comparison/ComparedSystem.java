@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** An ensemble of three processes of one of the systems compared, each with its default timing. */
+/** An ensemble of processes of one of the systems compared, each with its default timing. */
 interface ComparedSystem extends AutoCloseable {
     /** The system's name and version. */
     String name();
@@ -81,7 +81,7 @@ interface ComparedSystem extends AutoCloseable {
 
     /** CPU time that the process of each member has used. */
     default Map<String, Duration> cpu() {
-        return members().stream()
+        return memberIds().stream()
                 .collect(Collectors.toMap(
                         Function.identity(),
                         member -> ProcessHandle.of(process(member).pid())
@@ -92,7 +92,12 @@ interface ComparedSystem extends AutoCloseable {
     @Override
     void close();
 
-    /** The names of the members. */
+    /** The names of this system's members, which are {@link #members} unless it has more {@link Hosts}. */
+    default List<String> memberIds() {
+        return members();
+    }
+
+    /** The names of the usual three members. */
     static List<String> members() {
         return List.of("m1", "m2", "m3");
     }

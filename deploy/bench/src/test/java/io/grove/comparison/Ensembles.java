@@ -82,7 +82,7 @@ final class Ensembles implements AutoCloseable {
     @Override
     public synchronized void close() {
         for (ComparedSystem system : started) {
-            ComparedSystem.members().forEach(member -> kill(system.process(member)));
+            system.memberIds().forEach(member -> kill(system.process(member)));
             system.close();
         }
         started.clear();

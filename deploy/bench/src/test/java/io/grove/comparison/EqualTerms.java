@@ -25,10 +25,10 @@ final class EqualTerms {
     /** Rejects a system that does not meet these conditions. */
     static void require(ComparedSystem system) throws Exception {
         int voters = system.voters();
-        if (voters != ComparedSystem.members().size()) {
+        if (voters != system.memberIds().size()) {
             throw new IllegalStateException(system.name() + " has " + voters + " voting members");
         }
-        for (String member : ComparedSystem.members()) {
+        for (String member : system.memberIds()) {
             requireDurable(
                     system.name() + " " + member,
                     settings(system.process(member).pid()));

@@ -47,11 +47,11 @@ class GroveSystem implements ComparedSystem {
         boolean isDefault = terms.equals(JvmTerms.DEFAULT);
         ensemble = LocalEnsemble.at(
                 hosts.equals(Hosts.LOOPBACK)
-                        ? EnsembleLayout.atFreePorts(directory, members().size())
+                        ? EnsembleLayout.atFreePorts(directory, hosts.members().size())
                         : EnsembleLayout.atHosts(
                                 directory,
                                 BASE_PORT,
-                                members().stream().map(hosts::address).toList()),
+                                hosts.members().stream().map(hosts::address).toList()),
                 launcher,
                 isDefault ? List.of() : List.of("--snapshot.entries=" + terms.snapshotEntries()),
                 (id, member) -> {
@@ -62,8 +62,9 @@ class GroveSystem implements ComparedSystem {
                 });
     }
 
-    private static List<String> members() {
-        return ComparedSystem.members();
+    @Override
+    public List<String> memberIds() {
+        return ensemble.layout().ids();
     }
 
     @Override
@@ -79,7 +80,7 @@ class GroveSystem implements ComparedSystem {
     /** A refused connection is not retried for seconds, so this first waits until all ports are open. */
     @Override
     public void awaitReady(Deadline deadline) throws Exception {
-        for (String member : members()) {
+        for (String member : memberIds()) {
             deadline.await("port of " + member, () -> isOpen(ensemble.layout().clientAddress(member)));
         }
         ensemble.awaitReady(deadline);
@@ -126,7 +127,7 @@ class GroveSystem implements ComparedSystem {
     /** Returns how many audit records the members have dropped since they started. */
     long lostAuditRecords() throws IOException {
         long lost = 0;
-        for (String member : members()) {
+        for (String member : memberIds()) {
             lost += metric(member, "grove_audit_lost_total");
         }
         return lost;
@@ -139,6 +140,14 @@ class GroveSystem implements ComparedSystem {
                 .filter(line -> line.startsWith(name + " ") || line.startsWith(name + "{"))
                 .mapToLong(line -> Math.round(Double.parseDouble(line.substring(line.lastIndexOf(' ')))))
                 .sum();
+    }
+
+    /** The highest term that a member reports; zero if none responds. */
+    long term() {
+        return ensemble.statuses().values().stream()
+                .mapToLong(status -> status.raft().term())
+                .max()
+                .orElse(0);
     }
 
     /** The client addresses of all members. */
@@ -193,7 +202,7 @@ class GroveSystem implements ComparedSystem {
 
     @Override
     public int voters() {
-        MemberAddress any = ensemble.layout().clientAddress(members().get(0));
+        MemberAddress any = ensemble.layout().clientAddress(memberIds().get(0));
         try (MemberClient member = Grove.member(any, Duration.ofSeconds(5), null)) {
             return member.status().join().raft().voters().size();
         }

@@ -46,8 +46,8 @@ final class ZooKeeperSystem implements ComparedSystem {
         this.terms = terms;
         this.hosts = hosts;
         processes = new Processes(directory, hosts.environment());
-        ports = Processes.freePorts(3 * ComparedSystem.members().size());
-        for (int i = 0; i < ComparedSystem.members().size(); i++) {
+        ports = Processes.freePorts(3 * memberIds().size());
+        for (int i = 0; i < memberIds().size(); i++) {
             define(i);
         }
     }
@@ -58,7 +58,7 @@ final class ZooKeeperSystem implements ComparedSystem {
     }
 
     private void define(int i) throws IOException {
-        Path data = Files.createDirectories(data(ComparedSystem.members().get(i)));
+        Path data = Files.createDirectories(data(memberIds().get(i)));
         Files.writeString(data.resolve("myid"), Integer.toString(i + 1));
         List<String> lines = new ArrayList<>(List.of(
                 "tickTime=2000",
@@ -70,12 +70,14 @@ final class ZooKeeperSystem implements ComparedSystem {
                 "maxClientCnxns=0",
                 "admin.enableServer=false",
                 "4lw.commands.whitelist=srvr,conf"));
-        for (int j = 0; j < ComparedSystem.members().size(); j++) {
-            lines.add("server." + (j + 1) + "=" + hosts.address(j) + ":" + ports.get(3 + j) + ":" + ports.get(6 + j));
+        int size = memberIds().size();
+        for (int j = 0; j < size; j++) {
+            lines.add("server." + (j + 1) + "=" + hosts.address(j) + ":" + ports.get(size + j) + ":"
+                    + ports.get(2 * size + j));
         }
         Path file = Files.write(directory.resolve("zoo" + i + ".cfg"), lines);
         processes.define(
-                ComparedSystem.members().get(i),
+                memberIds().get(i),
                 List.of(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xms" + terms.heap(),
@@ -95,8 +97,13 @@ final class ZooKeeperSystem implements ComparedSystem {
     }
 
     @Override
+    public List<String> memberIds() {
+        return hosts.members();
+    }
+
+    @Override
     public void start() throws Exception {
-        for (String member : ComparedSystem.members()) {
+        for (String member : memberIds()) {
             processes.start(member);
         }
     }
@@ -105,24 +112,36 @@ final class ZooKeeperSystem implements ComparedSystem {
     public void awaitReady(Deadline deadline) throws Exception {
         deadline.await(
                 "all of ZooKeeper",
-                () -> IntStream.range(0, 3).allMatch(i -> mode(i).isPresent()) && indexOfLeader() >= 0);
+                () -> IntStream.range(0, memberIds().size()).allMatch(i -> mode(i).isPresent())
+                        && indexOfLeader() >= 0);
     }
 
     @Override
     public boolean isReady(String member) {
-        return mode(ComparedSystem.members().indexOf(member)).isPresent();
+        return mode(memberIds().indexOf(member)).isPresent();
     }
 
     @Override
     public String leader() {
-        return ComparedSystem.members().get(indexOfLeader());
+        return memberIds().get(indexOfLeader());
     }
 
     private int indexOfLeader() {
-        return IntStream.range(0, 3)
+        return IntStream.range(0, memberIds().size())
                 .filter(i -> mode(i).filter("leader"::equals).isPresent())
                 .findFirst()
                 .orElse(-1);
+    }
+
+    /** The highest epoch that a member reports, in the upper half of its zxid; zero if none serves. */
+    long epoch() {
+        return IntStream.range(0, memberIds().size())
+                .boxed()
+                .flatMap(i -> ask(i, "srvr").stream())
+                .filter(line -> line.startsWith("Zxid: "))
+                .mapToLong(line -> Long.decode(line.substring("Zxid: ".length())) >>> Integer.SIZE)
+                .max()
+                .orElse(0);
     }
 
     /** The mode that a member reports; empty while it does not serve. */
@@ -156,7 +175,7 @@ final class ZooKeeperSystem implements ComparedSystem {
 
     @Override
     public String address(String member) {
-        return hosts.address(member) + ":" + ports.get(ComparedSystem.members().indexOf(member));
+        return hosts.address(member) + ":" + ports.get(memberIds().indexOf(member));
     }
 
     @Override
@@ -185,7 +204,7 @@ final class ZooKeeperSystem implements ComparedSystem {
 
     @Override
     public Writer writer(int number) throws Exception {
-        String addresses = ComparedSystem.members().stream().map(this::address).collect(Collectors.joining(","));
+        String addresses = memberIds().stream().map(this::address).collect(Collectors.joining(","));
         ZooKeeper client = new ZooKeeper(addresses, SESSION_TIMEOUT_MS, event -> {});
         String path = "/w" + number;
         Deadline deadline = Deadline.after(java.time.Duration.ofSeconds(30));
