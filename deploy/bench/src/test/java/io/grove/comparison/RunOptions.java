@@ -50,6 +50,10 @@ final class RunOptions {
         return new CommandLine(command)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .registerConverter(Duration.class, Rounds::parseSeconds)
+                .setParameterExceptionHandler((failure, given) -> {
+                    System.err.println("compare: " + failure.getMessage());
+                    return CommandLine.ExitCode.USAGE;
+                })
                 .setExecutionExceptionHandler((failure, line, parsed) -> {
                     if (!(failure instanceof IllegalArgumentException)) {
                         throw failure;
