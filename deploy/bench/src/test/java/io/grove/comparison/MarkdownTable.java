@@ -16,7 +16,12 @@ final class MarkdownTable {
     }
 
     void add(List<String> cells) {
-        text.append("| ").append(String.join(" | ", cells)).append(" |\n");
+        text.append(row(cells));
+    }
+
+    /** One line of a table, with its line break. */
+    static String row(List<String> cells) {
+        return "| " + String.join(" | ", cells) + " |\n";
     }
 
     /** Formats a figure with two or three significant digits, or a dash for NaN. */

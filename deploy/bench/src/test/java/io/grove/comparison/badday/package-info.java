@@ -1,0 +1,5 @@
+/** The cases of {@code compare --outages --sweep}, the clients that go through them, and the verdict on each case. */
+@NullMarked
+package io.grove.comparison.badday;
+
+import org.jspecify.annotations.NullMarked;
