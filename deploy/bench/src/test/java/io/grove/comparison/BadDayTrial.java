@@ -105,7 +105,7 @@ final class BadDayTrial implements AutoCloseable {
     private boolean observe(BadDayWriters writers, List<Revert> active) throws Exception {
         Deadline limit = Deadline.after(OBSERVATION_MAX);
         Deadline minimum = Deadline.after(OBSERVATION_MIN);
-        Future<Boolean> operation = background.submit(() -> operate(limit));
+        Future<Boolean> operation = background.submit(this::operate);
         List<Future<?>> ends = new ArrayList<>();
         List<List<String>> groups = day.target().groups(running);
         Deadline secondGroup = Deadline.after(choices.stagger());
@@ -122,12 +122,15 @@ final class BadDayTrial implements AutoCloseable {
             }
         }
         if (day.kind() == FaultKind.LINK) {
-            Future<?> unused = background.submit(() -> fillLinks(limit));
+            Future<?> unused = background.submit(this::fillLinks);
         }
         for (Future<?> end : ends) {
             end.get();
         }
         boolean hasOperated = operation.get();
+        if (day.operation() == Operation.ROLLING) {
+            limit = Deadline.after(OBSERVATION_MAX);
+        }
         // Replies to writes from before the operation can arrive up to two syncs later, and prove no recovery.
         waitFor(limit.within(
                 day.kind() == FaultKind.SYNC ? AFTERMATH.plus(day.time().multipliedBy(2)) : AFTERMATH));
@@ -137,10 +140,8 @@ final class BadDayTrial implements AutoCloseable {
 
     private static boolean awaitWrite(BadDayWriters writers, Deadline limit) throws InterruptedException {
         long now = CLOCK.nanos();
-        // An operation that ended just before the limit must still leave time for a write.
-        Deadline deadline = limit.remaining().compareTo(AFTERMATH) < 0 ? Deadline.after(AFTERMATH) : limit;
-        while (!writers.hasWriteSince(now) && !deadline.isOver()) {
-            deadline.pause(POLL);
+        while (!writers.hasWriteSince(now) && !limit.isOver()) {
+            limit.pause(POLL);
         }
         return writers.hasWriteSince(now);
     }
@@ -151,16 +152,19 @@ final class BadDayTrial implements AutoCloseable {
         return true;
     }
 
-    /** Returns whether the operation was completed. */
-    private boolean operate(Deadline limit) throws Exception {
-        limit.pause(choices.operationDelay());
+    /**
+     * Returns whether the operation was completed. In a rolling restart each member has its own time limit, because
+     * five healthy members can take more than a minute.
+     */
+    private boolean operate() throws Exception {
+        waitFor(Deadline.after(choices.operationDelay()));
         switch (day.operation()) {
             case NONE, DOWN -> {}
             case KILL -> ensemble.toSignal(roles.get(0)).kill();
             case STOP -> ensemble.toSignal(roles.get(0)).terminate();
             case ROLLING -> {
                 for (int i = roles.size() - 1; i >= 0; i--) {
-                    if (!ensemble.restart(roles.get(i), limit)) {
+                    if (!ensemble.restart(roles.get(i), Deadline.after(OBSERVATION_MAX))) {
                         return false;
                     }
                 }
@@ -169,9 +173,9 @@ final class BadDayTrial implements AutoCloseable {
         return true;
     }
 
-    /** Sends bursts of large writes, one burst at a time, until the limit or an interrupt. */
-    private boolean fillLinks(Deadline limit) throws Exception {
-        while (!limit.isOver()) {
+    /** Sends bursts of large writes, one burst at a time, until the observation ends. */
+    private boolean fillLinks() throws Exception {
+        while (!background.isShutdown()) {
             Deadline next = Deadline.after(BURST_INTERVAL);
             clients.writeLarge(day.severity()).get();
             waitFor(next);

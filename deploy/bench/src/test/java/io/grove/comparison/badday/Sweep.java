@@ -38,7 +38,7 @@ public final class Sweep {
             3-pause-9s-all
             3-pause-9s-leader
             3-pause-30s-follower
-            3-rtt-50ms-all-rolling
+            3-rtt-50ms-all
             3-rtt-150ms-all-stop
             3-rtt-300ms-all-kill
             3-rtt-300ms-leader
