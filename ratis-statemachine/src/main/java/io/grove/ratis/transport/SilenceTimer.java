@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The sending end of the {@link SilenceRule}, for one connection. It sends a probe after half of the limit, and closes
- * the connection if nothing arrives in the other half, or within two round trips to a distant member. Counting from the
- * probe excludes time in which this thread did not run.
+ * the connection if nothing arrives in the other half. Counting from the probe excludes time in which this thread did
+ * not run.
  */
 final class SilenceTimer implements StreamMonitor {
     private final SilenceRule rule;
@@ -24,9 +24,6 @@ final class SilenceTimer implements StreamMonitor {
     private boolean hasReceipts = true;
     private Timestamp heard = Timestamp.currentTime();
     private @Nullable Timestamp probed;
-
-    /** The time until the connection's first response; -1 before it. */
-    private long roundTripMs = -1;
 
     /**
      * Starts timing a new connection.
@@ -48,15 +45,12 @@ final class SilenceTimer implements StreamMonitor {
 
     private long remainingMs() {
         long limitMs = hasReceipts ? rule.limitMs() : rule.withoutReceiptsMs();
-        return probed == null
-                ? limitMs / 2 - heard.elapsedTimeMs()
-                : Math.max(limitMs / 2, Math.min(2 * roundTripMs, 2 * limitMs)) - probed.elapsedTimeMs();
+        return limitMs / 2 - (probed == null ? heard : probed).elapsedTimeMs();
     }
 
     @Override
     public void afterWait(EntryStream stream, boolean hasReceived) throws IOException {
         if (hasReceived) {
-            roundTripMs = roundTripMs < 0 ? heard.elapsedTimeMs() : roundTripMs;
             heard = Timestamp.currentTime();
             probed = null;
         } else if (remainingMs() <= 0) {

@@ -426,8 +426,8 @@ public final class Settings {
             "10s",
             100,
             600_000,
-            "Maximum duration of a disk write. After it, a leader transfers leadership, or exits after twice"
-                    + " this time if it cannot. A follower only reports the stall."));
+            "Duration of a disk write after which the member reports a stall. A leader then steps down if another"
+                    + " voter can take over."));
 
     static {
         ROWS.add(HistorySettings.ROWS);

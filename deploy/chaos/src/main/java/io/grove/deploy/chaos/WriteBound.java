@@ -8,8 +8,8 @@ final class WriteBound {
     private static final Duration ELECTION_TIMEOUT_MAX = Duration.ofMillis(800);
 
     private static final int ELECTION_TIMEOUTS = 5;
-    private static final int SYNCS = 10;
-    private static final int ROUND_TRIPS = 6;
+    private static final int SYNCS = 20;
+    private static final int ROUND_TRIPS = 20;
 
     // This factor and {@code START_EXTENSION_MAX} mirror how the server's StartupTimeouts lengthens the election
     // timeout after a start.

@@ -103,19 +103,19 @@ class LivenessCheckTest {
     void slowDisksExtendTheBoundAndLeaveTheMajorityIntact() {
         acknowledge("m1", 106.9);
 
-        Outage outage = outage(slowDisks(300), impairing("m3")).orElseThrow();
+        Outage outage = outage(slowDisks(150), impairing("m3")).orElseThrow();
 
         assertThat(outage.majority()).containsExactly("m1", "m2");
         assertThat(outage.bound()).isEqualTo(Duration.ofSeconds(7));
         assertThat(outage.exceedsBound()).isFalse();
-        assertThat(outage(slowDisks(280), impairing("m3")).orElseThrow().exceedsBound())
+        assertThat(outage(slowDisks(140), impairing("m3")).orElseThrow().exceedsBound())
                 .isTrue();
     }
 
     @Test
     void roundTripsExtendTheBound() {
         assertThat(check().bound(List.of(impairing("m3")), STARTS, Duration.ofMillis(80), nanos(100)))
-                .isEqualTo(Duration.ofMillis(4_480));
+                .isEqualTo(Duration.ofMillis(5_600));
     }
 
     @Test
@@ -123,7 +123,7 @@ class LivenessCheckTest {
         List<Harm> harms = List.of(slowDisks(100), impairing("m1"), impairing("m2"));
 
         assertThat(check().bound(harms, STARTS, Duration.ofMillis(50), nanos(100)))
-                .isEqualTo(Duration.ofMillis(2 * 5_300));
+                .isEqualTo(Duration.ofMillis(2 * 7_000));
     }
 
     private static Harm slowDisks(int syncMs) {
