@@ -29,6 +29,9 @@ final class DiskMonitor implements AutoCloseable {
     private static final long PROBE_MS_MAX = 1_000;
     private static final long CHECK_MS_MAX = 500;
 
+    /** A probe has two syncs. From 0.1 s each, the alerts also call a disk slow. */
+    private static final long SLOW_PROBE_MS = 200;
+
     private final RatisSettings.Disk settings;
     private final Path directory;
     private final Member member;
@@ -169,6 +172,11 @@ final class DiskMonitor implements AutoCloseable {
     /** How long the current probe write has taken, if it has outlasted a check; otherwise 0. */
     long blockedMs() {
         return stalledMs;
+    }
+
+    /** Whether the disk is so slow that another member would be a better leader. */
+    boolean isSlow() {
+        return Math.max(stalledMs, probe.lastProbeMs()) >= SLOW_PROBE_MS;
     }
 
     long stalls() {

@@ -10,6 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +30,7 @@ final class DiskProbe {
     private final FailStop failStop;
 
     private volatile boolean isProbing;
+    private volatile long lastProbeMs;
     private final AtomicLong probes = new AtomicLong();
     private volatile long freeBytes = -1;
     private final AtomicBoolean isRequested = new AtomicBoolean();
@@ -55,6 +57,7 @@ final class DiskProbe {
 
     /** Returns whether the write was synced. */
     boolean run() {
+        Timestamp begun = Timestamp.currentTime();
         isProbing = true;
         isRequested.set(false);
         try {
@@ -73,6 +76,7 @@ final class DiskProbe {
         } catch (RuntimeException | Error e) {
             LOG.error("event=disk_not_probed", e);
         } finally {
+            lastProbeMs = begun.elapsedTimeMs();
             probes.incrementAndGet();
             isProbing = false;
         }
@@ -128,6 +132,11 @@ final class DiskProbe {
 
     boolean isProbing() {
         return isProbing;
+    }
+
+    /** How long the last finished probe has taken. */
+    long lastProbeMs() {
+        return lastProbeMs;
     }
 
     /** The number of finished probes. */

@@ -66,6 +66,8 @@ interface LocalLog {
         return false;
     }
 
+    default void prepareElection() {}
+
     default boolean standAgainst(MemberId leader) {
         return false;
     }

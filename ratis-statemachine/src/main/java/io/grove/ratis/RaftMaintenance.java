@@ -7,6 +7,7 @@ import io.grove.ratis.inside.CaughtUpMarks;
 import io.grove.ratis.transport.Candidacy;
 import io.grove.ratis.transport.Incarnations;
 import io.grove.ratis.transport.SilenceRule;
+import io.grove.ratis.transport.Standby;
 import io.grove.ratis.transport.TrialElections;
 import io.grove.thread.Daemons;
 import java.util.List;
@@ -81,6 +82,7 @@ final class RaftMaintenance implements AutoCloseable {
         disk = new DiskMonitor(storage.disk(), storage.directory(), member, pressure, failStop);
         machine.beforeFlush(disk::beforeFlush);
         TrialElections.of(division).checkDiskWith(disk::probeNow);
+        Standby.of(server.getServerRpc()).checkDiskWith(disk::isSlow);
         lock = new RatisMutexMonitor(division, (int) (LOCK_HELD_MS / TASK_PERIOD_MS), disk::blockedMs, failStop);
         gauges = new FollowerGauges(collaborators.meters(), membership::progress);
         failureChecks = List.of(

@@ -304,6 +304,11 @@ public final class RatisNode implements ReplicatedLog, MembershipLog, Succession
     }
 
     @Override
+    public void prepareElection() {
+        log.prepareElection();
+    }
+
+    @Override
     public boolean standAgainst(MemberId leader) {
         return log.standAgainst(leader);
     }

@@ -30,6 +30,8 @@ final class RatisProperties {
     /** Space for the envelope that Ratis adds to a batch. */
     private static final int ENTRY_OVERHEAD_BYTES = 64 << 10;
 
+    private static final TimeDuration NEVER = TimeDuration.valueOf(3_650, TimeUnit.DAYS);
+
     private RatisProperties() {}
 
     static RaftProperties of(RatisSettings settings, Path raftDirectory, RpcType transport) {
@@ -79,20 +81,29 @@ final class RatisProperties {
         RaftServerConfigKeys.Rpc.setRequestTimeout(properties, ms(timing.requestTimeoutMs()));
         RaftServerConfigKeys.Rpc.setSlownessTimeout(properties, ms(timing.peerSilenceMs()));
         RaftServerConfigKeys.Notification.setNoLeaderTimeout(properties, ms(timing.peerSilenceMs()));
-        // The default is 10 s, during which a former leader does not stand for election, although it may be the only
-        // member that can win. A leader also steps down after a process pause of this length.
-        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, max);
+        // A leader would step down after a process pause of this length, although it may have no successor.
+        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, NEVER);
         RaftServerConfigKeys.LeaderElection.setPreVote(properties, true);
         // By default a follower ignores its election timeout when its sleep ended 300 ms late, as happens on a busy
         // host.
         RaftServerConfigKeys.setSleepDeviationThreshold(properties, max);
         // By default a pause of 60 s closes Ratis while the process continues. Grove's watchdog decides what stops a
         // member.
-        RaftServerConfigKeys.setCloseThreshold(properties, TimeDuration.valueOf(3_650, TimeUnit.DAYS));
+        RaftServerConfigKeys.setCloseThreshold(properties, NEVER);
         // Disables the timeout for new members to catch up: when it expires, Ratis also stops serving other members
         // that were added recently. Instead, Grove times out the membership change, and lets another leader start
         // without it.
-        RaftServerConfigKeys.setStagingTimeout(properties, TimeDuration.valueOf(3_650, TimeUnit.DAYS));
+        RaftServerConfigKeys.setStagingTimeout(properties, NEVER);
+    }
+
+    /**
+     * Must be called after the server has read the properties, and before its division does. The division uses the
+     * step-down wait time for something else: a former leader does not stand for election for that long, although it may
+     * be the only member that can win.
+     */
+    static void adaptForDivision(RaftProperties properties) {
+        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
+                properties, RaftServerConfigKeys.Rpc.timeoutMax(properties));
     }
 
     private static void storage(RaftProperties properties, RatisSettings settings, Path raftDirectory) {

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroup;
@@ -67,14 +68,19 @@ final class RatisServer implements AutoCloseable {
         // Ratis creates its files with default permissions, so this directory's permissions must protect them.
         PrivateFiles.ensureDirectory(guard.raftDirectory());
         RatisMeters.bind(memberInGroup, new RatisMeters.Member(meters, transport.syncedLog()::synced));
+        RaftProperties properties = RatisProperties.of(settings, guard.raftDirectory(), rpc);
         try {
             server = RaftServer.newBuilder()
                     .setServerId(self)
                     .setGroup(RaftGroup.valueOf(groupId, RaftPeers.of(guard.initial())))
                     .setOption(RaftStorage.StartupOption.RECOVER)
-                    .setProperties(RatisProperties.of(settings, guard.raftDirectory(), rpc))
+                    .setProperties(properties)
                     .setParameters(transport.toParameters())
-                    .setStateMachine(machine)
+                    .setStateMachineRegistry(group -> {
+                        // Ratis asks for the state machine just before it creates the division.
+                        RatisProperties.adaptForDivision(properties);
+                        return machine;
+                    })
                     .build();
         } catch (IOException | RuntimeException e) {
             unbindMeters();

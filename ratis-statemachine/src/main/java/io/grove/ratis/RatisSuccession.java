@@ -1,5 +1,6 @@
 package io.grove.ratis;
 
+import io.grove.ratis.transport.Standby;
 import io.grove.replication.HostPort;
 import io.grove.replication.LogEnd;
 import io.grove.replication.Member;
@@ -11,6 +12,7 @@ import java.net.ConnectException;
 import java.net.Proxy;
 import java.net.Socket;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -41,8 +43,15 @@ final class RatisSuccession implements Succession {
     private final RaftPeerId self;
     private final RatisMembership membership;
     private final PeerRoute route;
+    private final BooleanSupplier isDiskSlow;
 
-    RatisSuccession(RaftServer server, RaftServer.Division division, RatisMembership membership, PeerRoute route) {
+    RatisSuccession(
+            RaftServer server,
+            RaftServer.Division division,
+            RatisMembership membership,
+            PeerRoute route,
+            BooleanSupplier isDiskSlow) {
+        this.isDiskSlow = isDiskSlow;
         this.route = route;
         this.server = server;
         this.division = division;
@@ -62,7 +71,7 @@ final class RatisSuccession implements Succession {
             return new LogEnd(0, -1, false);
         }
         long lag = last.getIndex() - division.getInfo().getLastAppliedIndex();
-        return new LogEnd(last.getTerm(), last.getIndex(), lag > BEHIND_ENTRIES);
+        return new LogEnd(last.getTerm(), last.getIndex(), lag > BEHIND_ENTRIES || isDiskSlow.getAsBoolean());
     }
 
     @Override
@@ -84,6 +93,11 @@ final class RatisSuccession implements Succession {
         } catch (IOException e) {
             return false;
         }
+    }
+
+    @Override
+    public void prepareElection() {
+        Standby.connectToVoters(server.getServerRpc());
     }
 
     @Override

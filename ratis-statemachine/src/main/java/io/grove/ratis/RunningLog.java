@@ -89,7 +89,8 @@ final class RunningLog implements LocalLog {
         confirmations = new RatisConfirmations(
                 division, transport.majority(), transport.syncedLog(), machine.waits(), guard.standing()::admission);
         membership = new RatisMembership(division.getRaftServer(), division, settings.members(), transport.followers());
-        succession = new RatisSuccession(division.getRaftServer(), division, membership, settings.route());
+        succession =
+                new RatisSuccession(division.getRaftServer(), division, membership, settings.route(), this::isDiskSlow);
         memory = new MemberDisk(division, membership, snapshots, timing, guard.memory());
         history = new HistoryKeeper(memory, machine, settings.storage().history());
         silence = transport.silence();
@@ -110,6 +111,10 @@ final class RunningLog implements LocalLog {
         gauges.showHistory(history, clock);
         maintenance.start();
         history.start();
+    }
+
+    private boolean isDiskSlow() {
+        return maintenance.disk().isSlow();
     }
 
     private void checkLeadership() {
@@ -188,6 +193,11 @@ final class RunningLog implements LocalLog {
     @Override
     public boolean isGone(MemberId member) {
         return succession.isGone(member);
+    }
+
+    @Override
+    public void prepareElection() {
+        succession.prepareElection();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.grove.ratis;
 
 import io.grove.ratis.directory.RatisSettings;
+import io.grove.ratis.inside.ElectionTimer;
 import io.grove.ratis.transport.Abstention;
 import io.grove.ratis.transport.Followers;
 import io.grove.ratis.transport.TransportSettings;
@@ -39,6 +40,7 @@ final class StepDownMonitor {
     private final RatisSettings.Timing timing;
     private final CommitStall stall = new CommitStall();
     private final SuccessorSearch search;
+    private final OwnPauses pauses;
     private long leadingTerm = -1;
 
     /** When this member became leader, or was last asked to step down. */
@@ -57,15 +59,18 @@ final class StepDownMonitor {
         this.succession = succession;
         this.timing = timing;
         this.search = new SuccessorSearch(voter -> TrialElections.of(division).couldSucceed(division, voter));
+        this.pauses = new OwnPauses(Timestamp::currentTimeNanos, 2L * timing.electionTimeoutMaxMs());
+        ElectionTimer.setLeaderSilenceMax(division, () -> silenceMaxMs() + ElectionTimer.maxMs(division));
     }
 
     /** Checks once. {@code diskStalledMs} is {@link DiskMonitor#stalledMs}, which also reveals an idle leader's stall. */
     void tick(long diskStalledMs) {
+        pauses.tick();
         DivisionInfo info = division.getInfo();
         long term = info.getCurrentTerm();
         CommitStall.Sample log = sample();
         // After a slow start, the current election timeout is longer than the configured one.
-        long currentTimeoutMs = division.properties().maxRpcTimeoutMs();
+        long currentTimeoutMs = ElectionTimer.maxMs(division);
         long timeoutMs = info.isLeaderReady() ? timing.electionTimeoutMaxMs() : currentTimeoutMs;
         long nowMs = TimeUnit.NANOSECONDS.toMillis(Timestamp.currentTimeNanos());
         if (log.isLeader() && term != leadingTerm) {
@@ -79,7 +84,7 @@ final class StepDownMonitor {
         List<RaftPeerId> winners =
                 search.poll(cause.isPresent() ? responsiveVoters() : List.of(), stalledMs, nowMs, timeoutMs);
         Optional<RaftPeerId> successor = cause.flatMap(found -> CommitStall.successor(log, found, winners));
-        long silenceMaxMs = 2 * currentTimeoutMs;
+        long silenceMaxMs = silenceMaxMs();
         if (successor.isPresent()) {
             resign(term, cause.orElseThrow(), stalledMs, successor.get());
         } else if (log.isLeader()
@@ -88,6 +93,11 @@ final class StepDownMonitor {
             LOG.warn("event=majority_lost term={} silent_ms={}: stepping down", term, silenceMaxMs);
             stepDown();
         }
+    }
+
+    /** How long a leader stays without a response from its majority. Ratis's own check comes one timeout later. */
+    private long silenceMaxMs() {
+        return 2 * ElectionTimer.maxMs(division) + pauses.recentMs();
     }
 
     private CommitStall.Sample sample() {

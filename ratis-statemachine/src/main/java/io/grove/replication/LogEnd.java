@@ -7,8 +7,8 @@ import java.util.Comparator;
  *
  * @param term Raft term of the last entry
  * @param index its index, -1 for an empty log
- * @param isBehind whether much of the log is still to be applied, as after a start. Such a member could be elected, but
- *     would not be ready to lead for a while
+ * @param isBehind whether much of the log is still to be applied, as after a start, or the disk is slow. Such a member
+ *     could be elected, but would not be ready to lead for a while
  */
 public record LogEnd(long term, long index, boolean isBehind) implements Comparable<LogEnd> {
     private static final Comparator<LogEnd> ORDER = Comparator.comparingLong(LogEnd::term)

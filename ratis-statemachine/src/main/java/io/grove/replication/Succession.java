@@ -22,6 +22,9 @@ public interface Succession {
      */
     boolean isGone(MemberId member);
 
+    /** Connects to the other voters in the background, so that an election needs fewer round trips. */
+    default void prepareElection() {}
+
     /**
      * Starts an election, if this member follows this leader and has a vote.
      *

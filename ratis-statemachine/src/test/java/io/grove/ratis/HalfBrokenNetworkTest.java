@@ -106,6 +106,18 @@ class HalfBrokenNetworkTest {
         assertThat(replacements()).isPositive();
     }
 
+    /** A new connection would wait in the same queue, and the entries would have to be sent again. */
+    @Test
+    void aConnectionThatIsOnlyDelayedIsKept() throws Exception {
+        start();
+        Traffic responses = Traffic.responses(group.idOf(followers.get(0)), group.idOf(leader));
+        links.stall(responses);
+        await().atMost(TestGroup.LIMIT)
+                .until(() -> leader.node.progress().stream()
+                        .anyMatch(follower -> follower.silenceMs() > ELECTION_MAX_MS * 5 / 4));
+        assertThat(replacements()).isZero();
+    }
+
     @Test
     void aStreamToTheLeaderEndsWhenItsConnectionIsDeadButNotWhileTheLeaderIsBusy() throws Exception {
         start();

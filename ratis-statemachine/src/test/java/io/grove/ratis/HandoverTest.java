@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.apache.ratis.server.RaftServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -47,6 +48,23 @@ class HandoverTest {
                 .contains(B);
         assertThat(Handover.successor(voters, Map.of(A, Standby.STOPPING, B, Standby.STOPPING)))
                 .isEmpty();
+    }
+
+    @Test
+    void aVoterWithASlowDiskRanksLikeOneThatDoesNotRespond(@TempDir Path directory) throws Exception {
+        try (TestGroup group = new TestGroup(directory, 3).start()) {
+            Standby standby =
+                    Standby.of(group.awaitLeader().division().getRaftServer().getServerRpc());
+            RaftServer.Division slow = group.anyFollower().division();
+            Standby own = Standby.of(slow.getRaftServer().getServerRpc());
+            own.checkDiskWith(() -> false);
+            await().atMost(TestGroup.LIMIT)
+                    .until(() -> standby.ask(slow.getId()).get() == 2);
+
+            own.checkDiskWith(() -> true);
+
+            assertThat(standby.ask(slow.getId()).get()).isZero();
+        }
     }
 
     @Test

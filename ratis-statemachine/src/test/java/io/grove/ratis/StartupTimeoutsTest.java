@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.grove.command.FeatureLevel;
 import io.grove.ratis.directory.RatisSettings;
+import io.grove.ratis.inside.ElectionTimer;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
 import io.grove.replication.PeerRoute;
@@ -60,7 +61,7 @@ class StartupTimeoutsTest {
 
             await().atMost(TestGroup.LIMIT)
                     .until(() -> firstTimeoutMs(division) == group.timing.electionTimeoutMinMs()
-                            && division.properties().maxRpcTimeoutMs() == group.timing.electionTimeoutMaxMs());
+                            && ElectionTimer.maxMs(division) == group.timing.electionTimeoutMaxMs());
         }
     }
 

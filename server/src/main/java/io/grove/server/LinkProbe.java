@@ -49,12 +49,12 @@ final class LinkProbe {
         Thread thread = Daemons.create("grove-link-probe", () -> {
             try {
                 long roundTripMs = raftPort.probe(member, TIMEOUT_MS);
-                // A leader replaces a connection that is silent for this long, so no entry would ever cross the link.
+                // A new leader steps down if its majority has not responded within two election timeouts.
                 problem.complete(
-                        roundTripMs < electionTimeoutMaxMs
+                        roundTripMs < 2 * electionTimeoutMaxMs
                                 ? ""
                                 : where + "a round trip takes " + roundTripMs
-                                        + " ms, which exceeds election.timeout.max");
+                                        + " ms, which exceeds twice election.timeout.max");
             } catch (IOException | RuntimeException e) {
                 // Also catches the unchecked exceptions of Java's TLS: a bad response from another process must not
                 // stop this member.

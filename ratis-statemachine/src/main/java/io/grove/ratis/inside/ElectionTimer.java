@@ -2,17 +2,25 @@ package io.grove.ratis.inside;
 
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.DivisionProperties;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys.Rpc;
 import org.apache.ratis.util.TimeDuration;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Separates Ratis's two uses of the election timeout: how long a follower waits for its leader, and how long a
- * candidate waits for votes. The first must be short, and the second must outlast several syncs of the slowest voter.
- * Ratis has one setting for both, and reads it only once. With this class a candidate has no deadline, so its election
- * ends when the transport has answered or failed each vote request.
+ * Separates Ratis's three uses of the election timeout, for which it has one setting that it reads only once:
+ *
+ * <ul>
+ *   <li>A follower waits this long for its leader.
+ *   <li>A candidate waits this long for votes, which slow disks exceed. Here it has no deadline, so its election ends
+ *       when the transport has answered or failed each vote request.
+ *   <li>An idle leader steps down when its majority has been silent this long, even during its own pause. Here that
+ *       limit can be raised, so that Grove's own check decides.
+ * </ul>
  */
 public final class ElectionTimer {
     /** Ratis needs a deadline that fits into an int, in milliseconds. */
@@ -28,7 +36,7 @@ public final class ElectionTimer {
     /** Must be called before the server starts. If the JVM rejects the change, candidates keep Ratis's deadline. */
     public static void install(RaftServer.Division division) {
         BooleanSupplier isCandidate = division.getInfo()::isCandidate;
-        RatisFields.replace(division, "divisionProperties", new Timeouts(division.properties(), isCandidate));
+        RatisFields.replace(division, "divisionProperties", new Timeouts(division.properties(), division.getInfo()));
         if (division.getRaftServer().getProperties() instanceof FirstTimeouts first) {
             first.isCandidate = isCandidate;
         }
@@ -44,31 +52,50 @@ public final class ElectionTimer {
         return true;
     }
 
+    /** The maximum election timeout that a follower would use now. */
+    public static long maxMs(RaftServer.Division division) {
+        return division.properties() instanceof Timeouts timeouts
+                ? timeouts.max.toLong(TimeUnit.MILLISECONDS)
+                : division.properties().maxRpcTimeoutMs();
+    }
+
+    /** Sets how long Ratis lets a leader go without its majority. The limit must be at least {@link #maxMs}. */
+    public static void setLeaderSilenceMax(RaftServer.Division division, LongSupplier limitMs) {
+        if (division.properties() instanceof Timeouts timeouts) {
+            timeouts.leaderSilenceMaxMs = limitMs;
+        }
+    }
+
     /**
      * Ratis reads the minimum and then the maximum. If a candidacy ends between the two reads, the range is empty and
      * Ratis's election thread ends with an exception, as it would have ended anyway.
      */
     private static final class Timeouts implements DivisionProperties {
         private final DivisionProperties original;
-        private final BooleanSupplier isCandidate;
+        private final DivisionInfo role;
         private volatile TimeDuration min;
         private volatile TimeDuration max;
+        private volatile @Nullable LongSupplier leaderSilenceMaxMs;
 
-        Timeouts(DivisionProperties original, BooleanSupplier isCandidate) {
+        Timeouts(DivisionProperties original, DivisionInfo role) {
             this.original = original;
-            this.isCandidate = isCandidate;
+            this.role = role;
             this.min = original.minRpcTimeout();
             this.max = original.maxRpcTimeout();
         }
 
         @Override
         public TimeDuration minRpcTimeout() {
-            return isCandidate.getAsBoolean() ? NO_DEADLINE : min;
+            return role.isCandidate() ? NO_DEADLINE : min;
         }
 
         @Override
         public TimeDuration maxRpcTimeout() {
-            return isCandidate.getAsBoolean() ? NO_DEADLINE : max;
+            LongSupplier leaderMs = leaderSilenceMaxMs;
+            if (leaderMs != null && role.isLeader()) {
+                return TimeDuration.min(NO_DEADLINE, TimeDuration.valueOf(leaderMs.getAsLong(), TimeUnit.MILLISECONDS));
+            }
+            return role.isCandidate() ? NO_DEADLINE : max;
         }
 
         @Override

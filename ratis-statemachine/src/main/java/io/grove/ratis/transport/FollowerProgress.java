@@ -80,7 +80,9 @@ final class FollowerProgress {
 
     private Delivery delivery() {
         long recentMs = 2 * silence.limitMs();
-        if (failures.isBroken() || polled.elapsedTimeMs() > recentMs) {
+        if (failures.isBroken()
+                || polled.elapsedTimeMs() > recentMs
+                || follower.getLastRpcResponseTime().elapsedTimeMs() > recentMs) {
             return Delivery.BLOCKED;
         }
         return advanced.elapsedTimeMs() <= recentMs ? Delivery.ADVANCING : Delivery.WAITING;

@@ -149,11 +149,12 @@ final class SocketTransport implements RaftServerRpc, MemberStreams {
     }
 
     private SilenceTimer timer(RaftPeerId peer, byte[] probe, Consumer<Receipt> receipts) {
-        return new SilenceTimer(settings.silence(), probe, receipts, silentMs -> {
-            // Whatever has cut this connection has probably cut the spare one, too.
-            spares.discard(peer);
-            return settings.silence().stalled(peer, silentMs);
-        });
+        return new SilenceTimer(
+                settings.silence(),
+                probe,
+                receipts,
+                () -> prepare(peer),
+                silentMs -> settings.silence().stalled(peer, silentMs));
     }
 
     private EntryStream stream(RaftPeerId peer, Link link, byte[] heartbeat, SilenceTimer timer) throws IOException {
@@ -336,6 +337,11 @@ final class SocketTransport implements RaftServerRpc, MemberStreams {
     @Override
     public void notifyNotLeader(RaftGroupId group) {
         server.voter().leaderKnown();
+    }
+
+    /** Connects to the other voters in the background, except to those with a spare connection. */
+    void connectToVoters() {
+        otherVoters().forEach(voter -> spares.ensure(voter, () -> dial(voter)));
     }
 
     Standby standby() {

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -30,6 +31,7 @@ public final class Standby {
     private final Function<RaftPeerId, CompletableFuture<Void>> connect;
     private final Function<RaftPeerId, CompletableFuture<Integer>> ask;
     private volatile boolean isStopping;
+    private volatile BooleanSupplier isDiskSlow = () -> false;
 
     Standby(
             Supplier<Collection<RaftPeerId>> otherVoters,
@@ -48,9 +50,21 @@ public final class Standby {
                         List::of, peer -> new CompletableFuture<>(), peer -> CompletableFuture.completedFuture(0));
     }
 
+    /** Connects to the other voters in the background, because an election may be near. */
+    public static void connectToVoters(RaftServerRpc transport) {
+        if (transport instanceof SocketTransport sockets) {
+            sockets.connectToVoters();
+        }
+    }
+
     /** Makes this member respond with {@link #STOPPING} from now on. */
     public void decline() {
         isStopping = true;
+    }
+
+    /** Sets the check for a slow disk, with which a leader would delay every write. */
+    public void checkDiskWith(BooleanSupplier isSlow) {
+        isDiskSlow = isSlow;
     }
 
     boolean isStopping() {
@@ -61,7 +75,7 @@ public final class Standby {
      * Asks a voter to prepare.
      *
      * @return within a second, the number of voters that it reaches, or {@link #STOPPING}. It is 0 for a voter that
-     *     does not respond in time, or runs an earlier version
+     *     does not respond in time, has a slow disk, or runs an earlier version
      */
     public CompletableFuture<Integer> ask(RaftPeerId voter) {
         return ask.apply(voter).exceptionally(unknown -> 0).completeOnTimeout(0, RESPONSE_MS, TimeUnit.MILLISECONDS);
@@ -77,6 +91,6 @@ public final class Standby {
                         .handle((connected, failure) -> failure == null ? 1 : 0)
                         .completeOnTimeout(0, CONNECT_MS, TimeUnit.MILLISECONDS))
                 .reduce(CompletableFuture.completedFuture(0), (sum, one) -> sum.thenCombine(one, Integer::sum))
-                .thenApply(reached -> isStopping ? STOPPING : reached);
+                .thenApply(reached -> isStopping ? STOPPING : isDiskSlow.getAsBoolean() ? 0 : reached);
     }
 }

@@ -293,7 +293,9 @@ class TransportTest {
 
     private static EntryStream stream(Link link) throws IOException {
         return new EntryStream(
-                link, BYTES_MAX, new SilenceTimer(SILENCE, Probe.empty(), receipt -> {}, StalledException::new));
+                link,
+                BYTES_MAX,
+                new SilenceTimer(SILENCE, Probe.empty(), receipt -> {}, CompletableFuture::new, StalledException::new));
     }
 
     @Test

@@ -60,7 +60,12 @@ final class LeaderLoss implements AutoCloseable {
 
     /** Asks the other voters, waits for their responses, and becomes a candidate if this member is the best choice. */
     boolean takeOver(MemberId leader) {
-        if (!succession.voters().contains(ensemble.self()) || !succession.isGone(leader)) {
+        if (!succession.voters().contains(ensemble.self())) {
+            return false;
+        }
+        // Between distant members, the checks below time out. The election that follows still profits from this.
+        succession.prepareElection();
+        if (!succession.isGone(leader)) {
             return false;
         }
         Map<MemberId, LogEnd> agreeing = askOthers(leader);

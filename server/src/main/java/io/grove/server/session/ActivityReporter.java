@@ -47,6 +47,11 @@ public final class ActivityReporter {
     private final Set<SessionId> unsent = new LinkedHashSet<>();
     private long lastStamp;
     private long confirmedStamp;
+    private long lastTickNanos;
+
+    /** When this member last continued after a pause; null if it has had none. */
+    private @Nullable Long resumedNanos;
+
     private long ticksSinceReport;
 
     /**
@@ -76,6 +81,7 @@ public final class ActivityReporter {
         this.probeTicks = probeMs / times.tickMs();
         this.lastStamp = ports.ticker().nanos();
         this.confirmedStamp = lastStamp;
+        this.lastTickNanos = lastStamp;
     }
 
     /** Sends a report if one is needed. Called by the reporter's own thread. */
@@ -138,6 +144,10 @@ public final class ActivityReporter {
 
     private void report(boolean isUrgent) {
         long nowNanos = ports.ticker().nanos();
+        if (ageMs(lastTickNanos) > times.overdueMs()) {
+            resumedNanos = nowNanos;
+        }
+        lastTickNanos = nowNanos;
         long stamp = nowNanos - lastStamp > 0 ? nowNanos : lastStamp + 1;
         registry.takeAlive(nowNanos, client -> note(client, stamp), unsent);
         for (Renewal call = calls.poll(); call != null; call = calls.poll()) {
@@ -169,6 +179,8 @@ public final class ActivityReporter {
     }
 
     private void disconnectUnconfirmed() {
+        // A member that was paused has had no chance to get a confirmation, and usually gets one at once.
+        boolean hasJustResumed = resumedNanos != null && ageMs(resumedNanos) < times.overdueMs();
         int late = 0;
         for (Iterator<Map.Entry<Renewal, ArrayDeque<Activity>>> all =
                         waiting.entrySet().iterator();
@@ -176,7 +188,8 @@ public final class ActivityReporter {
             Map.Entry<Renewal, ArrayDeque<Activity>> entry = all.next();
             Renewal client = entry.getKey();
             boolean isOver = client.isOver();
-            if (isOver || ageMs(entry.getValue().getFirst().stamp()) >= times.limitMs(client.timeoutMs())) {
+            boolean isLate = ageMs(entry.getValue().getFirst().stamp()) >= times.limitMs(client.timeoutMs());
+            if (isOver || (isLate && !hasJustResumed)) {
                 all.remove();
                 client.abandon();
                 unsent.add(client.sessionId());

@@ -101,8 +101,16 @@ public final class SpareLinks {
         return opened(peer, opening);
     }
 
+    /** Opens a connection in the background, unless one is kept that will last for a while. */
+    public void ensure(RaftPeerId peer, Opening opening) {
+        Spare spare = spares.get(peer);
+        if (spare == null || spare.since().elapsedTimeMs() > ageMaxMs / 2) {
+            CompletableFuture<Void> unused = prepare(peer, opening);
+        }
+    }
+
     /** Closes the kept connection, if there is one. */
-    public void discard(RaftPeerId peer) {
+    private void discard(RaftPeerId peer) {
         Spare spare = spares.remove(peer);
         if (spare != null) {
             spare.close();
