@@ -6,6 +6,7 @@ package io.grove.server.time;
  */
 public final class Repetition {
     private static final int FIRST = 4;
+    private static final int FIRST_FOR_WRITES = 32;
     private static final int LONGEST = 64;
 
     private Repetition() {}
@@ -13,5 +14,13 @@ public final class Repetition {
     /** Whether to send the message in this round; round 0 is the first send. */
     public static boolean isDue(int rounds) {
         return rounds == 0 || (rounds >= FIRST && (Integer.bitCount(rounds) == 1 || rounds % LONGEST == 0));
+    }
+
+    /**
+     * Like {@link #isDue}, for a client's write. Its loss is normally reported, so a write that waits is almost always
+     * behind a slow disk or link, whose work each copy would double.
+     */
+    public static boolean isDueForWrite(int rounds) {
+        return rounds >= FIRST_FOR_WRITES && isDue(rounds);
     }
 }

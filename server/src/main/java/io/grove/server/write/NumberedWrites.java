@@ -116,7 +116,7 @@ public final class NumberedWrites implements AppliedObserver {
      */
     void tick() {
         for (Write write : all()) {
-            if (!write.isSent || Repetition.isDue(++write.ticksWaited)) {
+            if (!write.isSent || Repetition.isDueForWrite(++write.ticksWaited)) {
                 send(write);
             }
         }

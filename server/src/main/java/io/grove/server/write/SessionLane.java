@@ -450,7 +450,7 @@ public final class SessionLane {
             return;
         }
         ticksStuck++;
-        if (Repetition.isDue(ticksStuck)) {
+        if (Repetition.isDueForWrite(ticksStuck)) {
             resend();
         } else {
             sendUnsent();
