@@ -28,6 +28,9 @@ final class LeaderSteps {
     private static final long COMMIT_MS = 10_000;
 
     private static final long TRANSFER_MS = 5_000;
+    /** How long a transfer waits for an election that has begun. On slow disks, that takes several syncs. */
+    private static final long ELECTION_MS = 20_000;
+
     private static final long RESPONSE_MS = 5_000;
     private static final long PAUSE_MS = 50;
     /**
@@ -236,25 +239,43 @@ final class LeaderSteps {
 
     /** Transfers leadership and waits until the other member is known to lead. */
     void transfer(MemberId successor) throws ChangeRejectedException {
+        long term = log.leadership().term();
+        Optional<String> failure = requestTransfer(successor);
+        // Ratis's timeout does not end an election that has begun.
+        if (failure.isPresent() && log.leadership().term() == term) {
+            throw new ChangeRejectedException(
+                    RejectionReason.MEMBER_NOT_READY,
+                    "member " + successor + " did not take over leadership" + failure.get());
+        }
+        BooleanSupplier hasWinner = () -> {
+            Leadership now = log.leadership();
+            return now.leader()
+                    .filter(leader -> leader.equals(successor) || now.term() > term)
+                    .isPresent();
+        };
+        if (!waited(ELECTION_MS, hasWinner)) {
+            throw unknown(
+                    "the election has not ended within " + ELECTION_MS + " ms; member " + successor + " may still win");
+        }
+        if (log.leadership().leader().filter(successor::equals).isEmpty()) {
+            throw new ChangeRejectedException(
+                    RejectionReason.MEMBER_NOT_READY, "member " + successor + " is not the leader");
+        }
+    }
+
+    /** Returns the end of a sentence that says why the transfer has failed; empty if it has not. */
+    private Optional<String> requestTransfer(MemberId successor) {
         try {
             members.transferLeadership(successor, TRANSFER_MS).get(TRANSFER_MS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (TimeoutException e) {
-            throw new ChangeRejectedException(
-                    RejectionReason.MEMBER_NOT_READY,
-                    "member " + successor + " did not take over leadership within " + TRANSFER_MS + " ms");
+            return Optional.of(" within " + TRANSFER_MS + " ms");
         } catch (ExecutionException e) {
             Object why = e.getCause() instanceof MembershipException failure ? failure.getMessage() : e.getCause();
-            throw new ChangeRejectedException(
-                    RejectionReason.MEMBER_NOT_READY, "member " + successor + " did not take over leadership: " + why);
+            return Optional.of(": " + why);
         }
-        if (!waited(
-                TRANSFER_MS,
-                () -> log.leadership().leader().filter(successor::equals).isPresent())) {
-            throw new ChangeRejectedException(
-                    RejectionReason.MEMBER_NOT_READY, "member " + successor + " is not the leader");
-        }
+        return Optional.empty();
     }
 
     /**

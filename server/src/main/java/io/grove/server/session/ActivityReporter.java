@@ -49,6 +49,9 @@ public final class ActivityReporter {
     private long confirmedStamp;
     private long lastTickNanos;
 
+    /** When the last new confirmation arrived; null before the first. */
+    private @Nullable Long confirmedNanos;
+
     /** When this member last continued after a pause; null if it has had none. */
     private @Nullable Long resumedNanos;
 
@@ -181,6 +184,7 @@ public final class ActivityReporter {
     private void disconnectUnconfirmed() {
         // A member that was paused has had no chance to get a confirmation, and usually gets one at once.
         boolean hasJustResumed = resumedNanos != null && ageMs(resumedNanos) < times.overdueMs();
+        long silentMs = confirmedNanos == null ? Long.MAX_VALUE : ageMs(confirmedNanos);
         int late = 0;
         for (Iterator<Map.Entry<Renewal, ArrayDeque<Activity>>> all =
                         waiting.entrySet().iterator();
@@ -188,7 +192,8 @@ public final class ActivityReporter {
             Map.Entry<Renewal, ArrayDeque<Activity>> entry = all.next();
             Renewal client = entry.getKey();
             boolean isOver = client.isOver();
-            boolean isLate = ageMs(entry.getValue().getFirst().stamp()) >= times.limitMs(client.timeoutMs());
+            boolean isLate = times.isLate(
+                    client.timeoutMs(), ageMs(entry.getValue().getFirst().stamp()), silentMs);
             if (isOver || (isLate && !hasJustResumed)) {
                 all.remove();
                 client.abandon();
@@ -214,9 +219,8 @@ public final class ActivityReporter {
     private void confirmed(Confirmation.Granted granted) {
         if (unconfirmedSince != null && granted.stamp() - confirmedStamp > 0) {
             confirmedStamp = granted.stamp();
-            unconfirmedSince = granted.stamp() == lastStamp
-                    ? null
-                    : Long.valueOf(ports.ticker().nanos());
+            confirmedNanos = ports.ticker().nanos();
+            unconfirmedSince = granted.stamp() == lastStamp ? null : confirmedNanos;
         }
         ports.contact().accept(granted.stamp());
         waiting.entrySet()

@@ -30,6 +30,19 @@ public record ConfirmationTimes(long tickMs) {
     }
 
     /**
+     * Whether a member gives up a client whose activity has waited this long for its confirmation. While other
+     * confirmations keep arriving, the member is not cut off but behind a slow link, and the client may wait for half of
+     * its timeout.
+     *
+     * @param silentMs the time since the last confirmation. In a partition, that is at most the usual delay of a
+     *     confirmation less than {@code waitedMs}
+     */
+    public boolean isLate(long timeoutMs, long waitedMs, long silentMs) {
+        long limitMs = limitMs(timeoutMs);
+        return waitedMs >= limitMs && (silentMs >= limitMs - 2 * tickMs || waitedMs >= timeoutMs / 2);
+    }
+
+    /**
      * Whether a session's timeout is so short that its heartbeat cannot wait the usual two ticks for a response: kazoo
      * waits for as little as a sixth of 2 s.
      */

@@ -200,6 +200,22 @@ class ConfirmationsTest {
                         && rejection.reason() == RejectionReason.SESSION_EXPIRED);
     }
 
+    /** A copy would occupy the slow disk or link that the next write needs. */
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void aSlowWriteKeepsItsClientAndIsLoggedOnce(boolean atLeader) {
+        SessionStream stream = connect(node(atLeader));
+        open(stream, TIMEOUT_MS);
+        long zxid = ensemble.oracle.zxid();
+        ensemble.log.commitDelayMs(3_000);
+
+        stream.submit(1, 0, new Request.Write(new Command.SetData(ZnodePath.ROOT, new byte[1], Expected.ANY), null));
+        ensemble.time.advance(8_000);
+
+        assertThat(frames(stream)).singleElement().isInstanceOf(OutboundFrame.ResponseFrame.class);
+        assertThat(ensemble.oracle.zxid()).isEqualTo(zxid + 1);
+    }
+
     private SimNode node(boolean leads) {
         return ensemble.nodes().stream()
                 .filter(node -> ensemble.leads(node) == leads)
