@@ -45,7 +45,11 @@ final class RatisMutexMonitor {
      */
     void check() {
         long now = passes.get();
-        missed = now == passesSeen && diskStalledMs.getAsLong() == 0 ? missed + 1 : 0;
+        if (now != passesSeen) {
+            missed = 0;
+        } else if (diskStalledMs.getAsLong() == 0) {
+            missed++;
+        }
         passesSeen = now;
         if (missed >= checksMax) {
             failStop.stop("Ratis does not release its lock", null);

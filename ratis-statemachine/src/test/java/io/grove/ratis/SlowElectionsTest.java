@@ -5,11 +5,16 @@ import static org.awaitility.Awaitility.await;
 
 import io.grove.ratis.StallingLinks.Traffic;
 import io.grove.ratis.directory.RatisSettings;
+import io.grove.ratis.transport.TrialElections;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.ratis.server.RaftServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -175,6 +180,86 @@ class SlowElectionsTest {
         file.close();
 
         assertStoresTheTermOfItsEntries(stalled);
+    }
+
+    /** A second election thread could finish first, and the first would then overwrite its term. */
+    @Test
+    void aCandidateOnAFrozenVolumeStartsNoSecondWrite() throws Exception {
+        start(3);
+        TestMember frozen = followers.get(0);
+        TestMember behind = followers.get(1);
+        links.impair(Traffic.requests(group.idOf(leader), group.idOf(behind)), Impairment.CUT);
+        assertThat(leader.create("/missed")).succeedsWithin(TestGroup.LIMIT);
+        files.get(frozen).freeze();
+
+        group.kill(group.idOf(leader));
+
+        await().atMost(TestGroup.LIMIT).until(() -> files.get(frozen).writes() > 0);
+        await().atMost(TestGroup.LIMIT)
+                .during(Duration.ofMillis(4 * ELECTION_MAX_MS))
+                .until(() -> files.get(frozen).writes() == 1);
+        files.get(frozen).close();
+        assertStoresTheTermOfItsEntries(frozen);
+    }
+
+    /** Both followers wait for the blocked member's pre-vote, after their requests to each other have failed. */
+    @Test
+    void candidatesDoNotWaitForABlockedVoterOnceTheyReachEachOther() throws Exception {
+        start(3);
+        List<Traffic> between = List.of(
+                Traffic.requests(group.idOf(followers.get(0)), group.idOf(followers.get(1))),
+                Traffic.requests(group.idOf(followers.get(1)), group.idOf(followers.get(0))));
+        between.forEach(traffic -> links.impair(traffic, Impairment.CUT));
+        followers.forEach(
+                follower -> links.impair(Traffic.requests(group.idOf(leader), group.idOf(follower)), Impairment.CUT));
+        synchronized (leader.division()) {
+            await().atMost(TestGroup.LIMIT)
+                    .during(Duration.ofMillis(SLOW_MS))
+                    .until(() -> followers.stream()
+                            .allMatch(one -> one.division().getInfo().isCandidate()));
+
+            between.forEach(traffic -> links.impair(traffic, Impairment.NONE));
+
+            awaitLeaderAmong(followers);
+        }
+    }
+
+    @Test
+    void aNearbyVoterThatRejectsDoesNotHideADistantOne() throws Exception {
+        start(3);
+        TestMember candidate = followers.get(0);
+        String near = group.idOf(candidate);
+        String far = group.idOf(followers.get(1));
+        links.impair(Traffic.requests(group.idOf(leader), far), Impairment.CUT);
+        links.impair(Traffic.requests(far, group.idOf(leader)), Impairment.CUT);
+        assertThat(leader.create("/missed")).succeedsWithin(TestGroup.LIMIT);
+        links.impair(Traffic.responses(far, near), packet -> ELECTION_MAX_MS * 2 / 3);
+        // The former leader rejects all pre-votes while it stores its own vote.
+        files.get(leader).blockNextWrite();
+        links.impair(Traffic.requests(near, far), Impairment.CUT);
+        links.impair(Traffic.requests(near, group.idOf(leader)), Impairment.CUT);
+        leader.node.stepDown().get();
+        await().atMost(TestGroup.LIMIT).until(() -> files.get(leader).writes() > 0);
+
+        links.impair(Traffic.requests(near, far), Impairment.NONE);
+        links.impair(Traffic.requests(near, group.idOf(leader)), Impairment.NONE);
+
+        awaitLeaderAmong(List.of(candidate));
+    }
+
+    @Test
+    void aTrialElectionDoesNotWaitForAStalledVoterOnceAnotherSupportsIt() throws Exception {
+        start(5);
+        TrialElections.of(followers.get(3).division()).checkDiskWith(CompletableFuture::new);
+        AtomicInteger checks = new AtomicInteger();
+        TrialElections.of(followers.get(2).division())
+                .checkDiskWith(() -> CompletableFuture.completedFuture(checks.incrementAndGet() > 1));
+
+        RaftServer.Division division = leader.division();
+        assertThat(TrialElections.of(division)
+                        .couldSucceed(division, followers.get(0).division().getId()))
+                .succeedsWithin(TestGroup.LIMIT)
+                .isEqualTo(true);
     }
 
     @Test

@@ -25,6 +25,7 @@ final class VoteFile implements RaftStorageMetadataFile, AutoCloseable {
     private final AtomicInteger delayedWrites = new AtomicInteger();
     private final AtomicInteger failingWrites = new AtomicInteger();
     private volatile long delayMs;
+    private volatile boolean isFrozen;
 
     VoteFile(RaftServer.Division division) {
         RaftStorage storage = division.getRaftStorage();
@@ -54,6 +55,12 @@ final class VoteFile implements RaftStorageMetadataFile, AutoCloseable {
     void blockNextWrite() {
         delayMs = Long.MAX_VALUE;
         delayedWrites.set(1);
+    }
+
+    /** Blocks all writes until {@link #close}, before they can create a file. */
+    void freeze() {
+        isFrozen = true;
+        slow(Long.MAX_VALUE);
     }
 
     void failNextWrite() {
@@ -89,7 +96,9 @@ final class VoteFile implements RaftStorageMetadataFile, AutoCloseable {
         }
         if (isDelayed) {
             // A real write is slow while it syncs its temporary file.
-            Files.write(file.resolveSibling("raft-meta.tmp"), new byte[0]);
+            if (!isFrozen) {
+                Files.write(file.resolveSibling("raft-meta.tmp"), new byte[0]);
+            }
             try {
                 boolean unused = released.await(delayMs, TimeUnit.MILLISECONDS);
             } catch (InterruptedException e) {

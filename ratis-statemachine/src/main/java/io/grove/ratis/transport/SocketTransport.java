@@ -93,7 +93,10 @@ final class SocketTransport implements RaftServerRpc, MemberStreams {
         // because the request timeout is no shorter than an election timeout.
         this.spares = new SpareLinks(2L * settings.requestTimeoutMs());
         this.trials = new TrialElections(
-                server, (peer, call, request) -> askPatiently(peer, call, request, () -> {}), standby::isStopping);
+                server,
+                (peer, call, request) -> askPatiently(peer, call, request, () -> {}),
+                standby::isStopping,
+                settings.silence().shortestLimitMs());
     }
 
     private CompletableFuture<? extends MessageLite> reply(Frame request, CallServer.RequestHandler others)

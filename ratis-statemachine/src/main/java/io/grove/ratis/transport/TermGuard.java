@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>Its election thread writes them without the division's lock, and so can overwrite a later term or vote. Here a
  *       request that may change them first ends the candidacy, and waits for that thread. A new candidacy does not pass
- *       its pre-vote while such a request is being handled.
+ *       its pre-vote while such a request is being handled, or that thread is still running.
  *   <li>It writes them only when they change in memory, so it never repeats a failed write.
  *   <li>It does not sync the directory, so a power failure can revert the file.
  * </ul>
@@ -34,8 +34,8 @@ final class TermGuard {
     private final AtomicInteger syncs = new AtomicInteger();
     private final Object directoryLock = new Object();
 
-    /** Completes when the threads of all ended candidacies have exited. Guarded by the division's lock. */
-    private CompletableFuture<?> electionThreads = CompletableFuture.completedFuture(null);
+    /** Completes when the threads of all ended candidacies have exited. Set under the division's lock. */
+    private volatile CompletableFuture<?> electionThreads = CompletableFuture.completedFuture(null);
 
     /** The newest term and vote that survive a power failure; null before the first sync. */
     private volatile @Nullable RaftStorageMetadata synced;
@@ -67,13 +67,21 @@ final class TermGuard {
         }
     }
 
+    /** Completes when the threads of the candidacies that have been ended so far can no longer write. */
+    CompletableFuture<?> earlierElections() {
+        return electionThreads;
+    }
+
     /**
-     * Waits until no {@link #change} is in progress, or this member is no longer a candidate. Each pre-vote request
-     * must call this before it returns to Ratis, whatever its outcome.
+     * Waits until nothing else can write the term or the vote, or this member is no longer a candidate. Each pre-vote
+     * request must call this before it returns to Ratis, whatever its outcome.
+     *
+     * @param earlier {@link #earlierElections} when the request began. A later value may wait for the request itself
      */
-    void awaitChanges(RaftServer.Division division) throws InterruptedIOException {
+    void awaitOtherWriters(RaftServer.Division division, CompletableFuture<?> earlier) throws InterruptedIOException {
         try {
-            while (changes.get() > 0 && division.getInfo().isCandidate()) {
+            while ((changes.get() > 0 || !earlier.isDone())
+                    && division.getInfo().isCandidate()) {
                 TimeUnit.MILLISECONDS.sleep(POLL_MS);
             }
         } catch (InterruptedException e) {
@@ -138,12 +146,14 @@ final class TermGuard {
 
     /** Whether this member is waiting for its disk to store a term or vote. */
     boolean isStoring(RaftServer.Division division) throws IOException {
-        return syncs.get() > 0 || (isUnwrittenCandidate(division) && hasTemporaryFile(division));
+        return syncs.get() > 0
+                || (isUnwrittenCandidate(division) && hasTemporaryFile(division))
+                || (!isWritten(division) && (changes.get() > 0 || !electionThreads.isDone()));
     }
 
     /**
-     * Ends a candidacy whose vote is neither written nor being written. Ratis's election thread exits if that write
-     * fails, and the member would stay a candidate forever.
+     * Ends a candidacy whose vote is neither written nor being synced. Ratis's election thread exits if that write fails,
+     * and the member would stay a candidate forever. On a frozen volume the thread is still running, and is awaited.
      */
     void endFailedCandidacy(RaftServer.Division division) throws IOException {
         if (isUnwrittenCandidate(division) && !hasTemporaryFile(division)) {

@@ -5,18 +5,16 @@ import io.grove.ratis.transport.connection.Frame;
 import io.grove.ratis.transport.connection.RaftCall;
 import io.grove.ratis.transport.connection.SpareLinks;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
-import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
@@ -36,6 +34,7 @@ public final class TrialElections {
 
     private final GuardedServer server;
     private final Calls calls;
+    private final long retryMs;
     private final BooleanSupplier isStopping;
     private volatile Supplier<CompletableFuture<Boolean>> diskCheck = () -> CompletableFuture.completedFuture(false);
 
@@ -45,7 +44,8 @@ public final class TrialElections {
                 throws IOException;
     }
 
-    TrialElections(GuardedServer server, Calls calls, BooleanSupplier isStopping) {
+    TrialElections(GuardedServer server, Calls calls, BooleanSupplier isStopping, long electionTimeoutMs) {
+        this.retryMs = electionTimeoutMs / 2;
         this.server = server;
         this.calls = calls;
         this.isStopping = isStopping;
@@ -105,31 +105,56 @@ public final class TrialElections {
             return CompletableFuture.completedFuture(false);
         }
         RaftPeerId leader = RaftPeerId.valueOf(request.getServerRequest().getRequestorId());
-        TermIndex lastEntry = lastEntry(division);
-        Set<RaftPeerId> supporters = ConcurrentHashMap.newKeySet();
-        supporters.add(division.getId());
-        CompletableFuture<Boolean> hasQuorum = new CompletableFuture<>();
-        List<CompletableFuture<Void>> counted = new ArrayList<>();
-        for (RaftPeerId voter : votersExcept(list, Set.of(leader, division.getId()))) {
-            counted.add(ask(division, voter, RaftCall.TRIAL_VOTE, lastEntry).thenAccept(isSupported -> {
-                if (isSupported
-                        && supporters.add(voter)
-                        && Quorum.exists(list, peer -> supporters.contains(peer.getId()))) {
-                    hasQuorum.complete(true);
-                }
-            }));
-        }
-        CompletableFuture<?> unused = CompletableFuture.allOf(counted.toArray(CompletableFuture<?>[]::new))
-                .whenComplete((done, failure) -> hasQuorum.complete(false));
-        return hasQuorum.thenCombine(diskCheck.get(), Boolean::logicalAnd);
+        Set<RaftPeerId> others = new HashSet<>(Quorum.voters(list));
+        others.removeAll(List.of(leader, division.getId()));
+        return new Trial(division, list, others).start().thenCombine(diskCheck.get(), Boolean::logicalAnd);
     }
 
-    private static List<RaftPeerId> votersExcept(RaftConfiguration list, Set<RaftPeerId> excluded) {
-        return Stream.concat(list.getCurrentPeers().stream(), list.getPreviousPeers().stream())
-                .map(RaftPeer::getId)
-                .filter(voter -> !excluded.contains(voter))
-                .distinct()
-                .toList();
+    /**
+     * The follower's count. It ends with a quorum, or when each voter has answered once. A voter with a stalled disk
+     * never answers, so the others are asked again until they support the follower.
+     */
+    private final class Trial {
+        private final RaftServer.Division division;
+        private final RaftConfiguration list;
+        private final Set<RaftPeerId> others;
+        private final Set<RaftPeerId> answered = new HashSet<>();
+        private final Set<RaftPeerId> supporters = new HashSet<>();
+        private final CompletableFuture<Boolean> hasQuorum = new CompletableFuture<>();
+
+        Trial(RaftServer.Division division, RaftConfiguration list, Set<RaftPeerId> others) {
+            this.division = division;
+            this.list = list;
+            this.others = others;
+            supporters.add(division.getId());
+        }
+
+        CompletableFuture<Boolean> start() {
+            others.forEach(this::askVoter);
+            return others.isEmpty() ? CompletableFuture.completedFuture(false) : hasQuorum;
+        }
+
+        private void askVoter(RaftPeerId voter) {
+            if (!hasQuorum.isDone()) {
+                CompletableFuture<?> unused = ask(division, voter, RaftCall.TRIAL_VOTE, lastEntry(division))
+                        .whenComplete((isSupported, failure) -> count(voter, failure == null && isSupported));
+            }
+        }
+
+        private synchronized void count(RaftPeerId voter, boolean isSupported) {
+            answered.add(voter);
+            if (isSupported) {
+                supporters.add(voter);
+            }
+            if (Quorum.exists(list, peer -> supporters.contains(peer.getId()))) {
+                hasQuorum.complete(true);
+            } else if (answered.containsAll(others)) {
+                hasQuorum.complete(false);
+            } else if (!isSupported) {
+                CompletableFuture.delayedExecutor(retryMs, TimeUnit.MILLISECONDS, SpareLinks::onNewThread)
+                        .execute(() -> askVoter(voter));
+            }
+        }
     }
 
     /** Handles the follower's request. */

@@ -2,7 +2,9 @@ package io.grove.ratis.transport;
 
 import io.grove.ratis.transport.connection.SpareLinks;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -20,9 +22,10 @@ import org.jspecify.annotations.Nullable;
  * Decides how long this member waits for votes. A round of requests has no deadline: it lasts as long as a voter is
  * working on its reply, so slow disks and distance only make it longer.
  *
- * <p>That wait could be endless if a voter's disk has stalled, while a new round would succeed with the other voters.
- * So a round becomes <i>contested</i> when a voter rejects this member, or when a voter whose request failed turns out
- * to be running. A contested round is abandoned after a short time, which doubles with each abandoned election.
+ * <p>That wait could be endless if a voter's disk has stalled, although the other voters are a majority. So a request
+ * that has failed is repeated meanwhile. And a round becomes <i>contested</i> when a voter rejects this member, because
+ * only a new round can win that vote. It is then abandoned after a short time, which doubles with each abandoned
+ * election.
  *
  * <p>Thread-safe; its lock is a leaf lock. Ratis sends each request on a thread of its own.
  */
@@ -30,11 +33,17 @@ final class VoteRounds {
     /** A voter syncs twice, and may have to finish another sync first. */
     private static final int VOTER_SYNCS = 3;
 
+    /** One sync may have included a long stall, so its estimate is limited to this many election timeouts. */
+    private static final int SYNC_TIMEOUTS_MAX = 4;
+
     private static final int DOUBLINGS_MAX = 8;
 
     private final long electionTimeoutMs;
     private @Nullable Round current;
     private int doublings;
+
+    /** The slowest reply of the last pre-vote, which needs no disk. */
+    private long roundTripMs;
 
     /** Exchanges a request and its reply. An interrupt must end the wait. */
     interface Exchange {
@@ -49,21 +58,36 @@ final class VoteRounds {
         /** Completes with the milliseconds that it took to sync this member's own vote. */
         final CompletableFuture<Long> ownVote = new CompletableFuture<>();
 
+        /** The number of voters that Ratis asks. */
+        final int size;
+
+        final Set<RaftPeerId> asked = new HashSet<>();
         final Set<Thread> waiting = new HashSet<>();
-        final Set<RaftPeerId> inFlight = new HashSet<>();
-        final Set<RaftPeerId> failed = new HashSet<>();
+
+        /** When each unanswered request was sent on an open connection. */
+        final Map<RaftPeerId, Timestamp> inFlight = new HashMap<>();
+
+        /** The voters that have replied, or whose request has failed at least once. */
+        final Set<RaftPeerId> settled = new HashSet<>();
+
         boolean isContested;
         boolean isAbandoned;
 
-        Round(RequestVoteRequestProto request) {
+        Round(RequestVoteRequestProto request, int size) {
             this.request = request;
+            this.size = size;
         }
 
-        /** Pre-votes are repeated in the same term, so a pre-vote round is over when no request is left. */
-        boolean includes(RequestVoteRequestProto other) {
+        /** Pre-votes are repeated in the same term, so only a second request to a voter shows a new round. */
+        boolean includes(RequestVoteRequestProto other, RaftPeerId voter) {
             return other.getCandidateTerm() == request.getCandidateTerm()
                     && other.getPreVote() == request.getPreVote()
-                    && !(request.getPreVote() && (waiting.isEmpty() || isAbandoned));
+                    && !(request.getPreVote() && (asked.contains(voter) || isAbandoned));
+        }
+
+        /** Whether a voter has neither replied nor failed yet. */
+        boolean isOpen() {
+            return !isAbandoned && settled.size() < size;
         }
     }
 
@@ -79,18 +103,19 @@ final class VoteRounds {
             RaftServer.Division division, TermGuard terms, RequestVoteRequestProto request, Exchange exchange)
             throws IOException {
         RaftPeerId voter = RaftPeerId.valueOf(request.getServerRequest().getReplyId());
-        Round round = enter(request, () -> syncOwnVote(division, terms));
+        CompletableFuture<?> earlier = terms.earlierElections();
+        int size = Quorum.voters(division.getRaftConf()).size() - 1;
+        Round round = enter(request, voter, size, () -> syncOwnVote(division, terms));
         RequestVoteReplyProto reply = null;
         try {
-            // The role is checked after entering, because a candidacy that ends earlier finds no round to abandon.
-            if (!division.getInfo().isCandidate()) {
-                throw new IOException("this member is no longer a candidate");
+            if (request.getPreVote()) {
+                terms.awaitOtherWriters(division, earlier);
             }
-            reply = exchange.run(() -> sent(round, voter));
+            reply = repeatUntilAnswered(division, round, voter, exchange);
         } finally {
             leave(round, voter, reply);
             if (request.getPreVote()) {
-                terms.awaitChanges(division);
+                terms.awaitOtherWriters(division, earlier);
             }
             awaitOwnVote(round);
         }
@@ -98,17 +123,57 @@ final class VoteRounds {
         return reply;
     }
 
-    private synchronized Round enter(RequestVoteRequestProto request, Supplier<Long> syncOwnVote) {
+    private RequestVoteReplyProto repeatUntilAnswered(
+            RaftServer.Division division, Round round, RaftPeerId voter, Exchange exchange) throws IOException {
+        // The role is checked after entering the round, because a candidacy that ends earlier finds none to abandon.
+        while (division.getInfo().isCandidate()) {
+            try {
+                return exchange.run(() -> sent(round, voter));
+            } catch (IOException e) {
+                if (!awaitRetry(round, voter)) {
+                    throw e;
+                }
+            }
+        }
+        throw new IOException("this member is no longer a candidate");
+    }
+
+    /** Records a failed request, and returns after a pause whether the round still waits for another voter. */
+    private synchronized boolean awaitRetry(Round round, RaftPeerId voter) {
+        settle(round, voter);
+        Timestamp failed = Timestamp.currentTime();
+        long pauseMs = electionTimeoutMs / 4;
+        try {
+            for (long leftMs = pauseMs; round.isOpen() && leftMs > 0; leftMs = pauseMs - failed.elapsedTimeMs()) {
+                wait(leftMs);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+        return round.isOpen();
+    }
+
+    private synchronized void settle(Round round, RaftPeerId voter) {
+        round.inFlight.remove(voter);
+        round.settled.add(voter);
+        notifyAll();
+    }
+
+    private synchronized Round enter(
+            RequestVoteRequestProto request, RaftPeerId voter, int size, Supplier<Long> syncOwnVote) {
         Round round = current;
-        if (round == null || !round.includes(request)) {
-            round = new Round(request);
+        if (round == null || !round.includes(request, voter)) {
+            round = new Round(request, size);
             if (request.getPreVote()) {
+                roundTripMs = 0;
                 round.ownVote.complete(0L);
             } else {
                 round.ownVote.completeAsync(syncOwnVote, SpareLinks::onNewThread);
             }
             current = round;
         }
+        round.asked.add(voter);
         round.waiting.add(Thread.currentThread());
         if (round.isAbandoned) {
             Thread.currentThread().interrupt();
@@ -135,18 +200,20 @@ final class VoteRounds {
     }
 
     private synchronized void sent(Round round, RaftPeerId voter) {
-        round.inFlight.add(voter);
+        round.inFlight.put(voter, Timestamp.currentTime());
     }
 
     private synchronized void leave(Round round, RaftPeerId voter, @Nullable RequestVoteReplyProto reply) {
         round.waiting.remove(Thread.currentThread());
-        round.inFlight.remove(voter);
+        Timestamp sent = round.inFlight.get(voter);
+        if (round.request.getPreVote() && reply != null && sent != null) {
+            roundTripMs = Math.max(roundTripMs, sent.elapsedTimeMs());
+        }
+        settle(round, voter);
         if (round.isAbandoned) {
             // The interrupt has done its job, and must not cut short the waits that protect the term and the vote.
             boolean unused = Thread.interrupted();
-        } else if (reply == null) {
-            round.failed.add(voter);
-        } else if (!reply.getServerReply().getSuccess()) {
+        } else if (reply != null && !reply.getServerReply().getSuccess()) {
             contest(round);
         }
     }
@@ -162,15 +229,30 @@ final class VoteRounds {
             return;
         }
         round.isContested = true;
+        if (round.request.getPreVote()) {
+            // A voter that is not even connected is probably down. One that has the request may just be distant.
+            after(electionTimeoutMs / 2, () -> giveUpUnlessInFlight(round));
+            after(5 * electionTimeoutMs / 2, () -> giveUp(round));
+            return;
+        }
         int shift = doublings;
+        long networkMs = electionTimeoutMs / 8 + roundTripMs;
+        // This member's own disk is the best guess at the voters' disks.
         CompletableFuture<Void> unused = round.ownVote.thenAccept(syncMs -> {
-            // A pre-vote needs no disk. In an election, this member's own disk is the best guess at the voters' disks.
-            long waitMs = round.request.getPreVote()
-                    ? electionTimeoutMs / 2
-                    : (electionTimeoutMs / 8 + VOTER_SYNCS * syncMs) << shift;
-            CompletableFuture.delayedExecutor(waitMs, TimeUnit.MILLISECONDS, Runnable::run)
-                    .execute(() -> giveUp(round));
+            long disksMs = VOTER_SYNCS * Math.min(syncMs, SYNC_TIMEOUTS_MAX * electionTimeoutMs);
+            after((networkMs + disksMs) << shift, () -> giveUp(round));
         });
+    }
+
+    private static void after(long delayMs, Runnable task) {
+        CompletableFuture.delayedExecutor(delayMs, TimeUnit.MILLISECONDS, Runnable::run)
+                .execute(task);
+    }
+
+    private synchronized void giveUpUnlessInFlight(Round round) {
+        if (round.inFlight.isEmpty()) {
+            giveUp(round);
+        }
     }
 
     private synchronized void giveUp(Round round) {
@@ -200,13 +282,6 @@ final class VoteRounds {
         doublings = 0;
     }
 
-    /** Records that another member asks for a vote or a pre-vote. */
-    synchronized void rivalHeard(RaftPeerId rival) {
-        if (current != null && current.failed.contains(rival)) {
-            contest(current);
-        }
-    }
-
     /**
      * Whether this member wins the tie with a rival whose pre-vote request has crossed its own. Between distant members
      * most requests cross. If both were granted, both members would vote for themselves, election after election.
@@ -214,7 +289,7 @@ final class VoteRounds {
     synchronized boolean precedes(RequestVoteRequestProto rival) {
         RaftPeerId id = RaftPeerId.valueOf(rival.getServerRequest().getRequestorId());
         Round round = current;
-        if (round == null || round.isAbandoned || !round.request.getPreVote() || !round.inFlight.contains(id)) {
+        if (round == null || round.isAbandoned || !round.request.getPreVote() || !round.inFlight.containsKey(id)) {
             return false;
         }
         RequestVoteRequestProto own = round.request;

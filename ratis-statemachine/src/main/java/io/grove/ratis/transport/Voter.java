@@ -59,11 +59,8 @@ final class Voter {
             RaftServer.Division division, RequestVoteRequestProto request, VoteRounds.Exchange exchange)
             throws IOException {
         return rounds.ask(division, terms, request, connected -> {
-            if (request.getPreVote()) {
-                terms.awaitChanges(division);
-                if (awaitsOtherThan(division.getId())) {
-                    throw new IOException("this member has just voted for another candidate");
-                }
+            if (request.getPreVote() && awaitsOtherThan(division.getId())) {
+                throw new IOException("this member has just voted for another candidate");
             }
             return exchange.run(connected);
         });
@@ -73,7 +70,6 @@ final class Voter {
     RequestVoteReplyProto respond(RaftServer.Division division, Candidacy candidacy, RequestVoteRequestProto request)
             throws IOException {
         RaftPeerId candidate = RaftPeerId.valueOf(request.getServerRequest().getRequestorId());
-        rounds.rivalHeard(candidate);
         return request.getPreVote()
                 ? preVote(division, candidacy, candidate, request)
                 : vote(division, candidacy, candidate, request);
@@ -82,6 +78,7 @@ final class Voter {
     private RequestVoteReplyProto preVote(
             RaftServer.Division division, Candidacy candidacy, RaftPeerId candidate, RequestVoteRequestProto request)
             throws IOException {
+        terms.endFailedCandidacy(division);
         if (votesInProgress.get() > 0
                 || terms.isStoring(division)
                 || awaitsOtherThan(candidate)
@@ -91,7 +88,6 @@ final class Voter {
                     .setTerm(request.getCandidateTerm())
                     .build();
         }
-        terms.endFailedCandidacy(division);
         RequestVoteReplyProto reply = votes.respond(division, candidacy, request);
         if (reply.getServerReply().getSuccess()) {
             rounds.yieldToRival();
