@@ -59,14 +59,29 @@ final class LivenessCheck {
                         .toNanos();
     }
 
-    /** The outage in the interval for which the faults lasted; empty if they left no intact majority. */
-    Optional<Outage> outage(List<Nemesis.Harm> harms, Duration bound, long fromNanos, long toNanos) {
+    /** Whether the faults leave an intact majority, which has acknowledged no write since this time. */
+    boolean lacksWrite(List<Nemesis.Harm> harms, long sinceNanos) {
+        List<String> intact = intactMajority(harms);
+        return !intact.isEmpty()
+                && intact.stream()
+                        .allMatch(id ->
+                                acknowledgements.firstAfter(id, sinceNanos).isEmpty());
+    }
+
+    /** The intact members; empty if they are no majority. */
+    private List<String> intactMajority(List<Nemesis.Harm> harms) {
         List<String> intact = recovered.stream()
                 .filter(id -> harms.stream().noneMatch(harm -> harm.impaired().contains(id)))
                 .toList();
         // A campaign adds at most one listener to an odd number of voters, so a majority of all members includes a
         // majority of the voters.
-        if (intact.size() <= ids.size() / 2) {
+        return intact.size() > ids.size() / 2 ? intact : List.of();
+    }
+
+    /** The outage in the interval for which the faults lasted; empty if they left no intact majority. */
+    Optional<Outage> outage(List<Nemesis.Harm> harms, Duration bound, long fromNanos, long toNanos) {
+        List<String> intact = intactMajority(harms);
+        if (intact.isEmpty()) {
             return Optional.empty();
         }
         Theme theme = harms.size() == 1 ? harms.get(0).theme() : Theme.MIXED;

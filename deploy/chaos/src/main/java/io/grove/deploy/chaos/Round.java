@@ -174,7 +174,7 @@ final class Round {
         while (!deadline.isOver()) {
             Set<Theme> chosen = some(themes.size() > 1 ? 1 + random.nextInt(2) : 1);
             boolean isPartial = chosen.stream().anyMatch(Theme::isPartial);
-            if (isPartial) {
+            if (isPartial || chosen.contains(Theme.SLOW_DISK)) {
                 awaitRecovery(cured);
             }
             LivenessCheck liveness = new LivenessCheck(acknowledgements, members.ids(), cured);
@@ -219,6 +219,9 @@ final class Round {
         } else {
             pause(random.nextInt(4) == 0 ? LONG_HARM_MAX_MS : HARM_MAX_MS);
         }
+        if (!nemesis.syncTime().isZero()) {
+            awaitSlowWrite(harms, liveness, bound);
+        }
         liveness.outage(harms, bound, from, recorder.now()).ifPresent(outage -> {
             outages.add(outage);
             progressLog.accept("  " + outage.describe());
@@ -227,6 +230,21 @@ final class Round {
                 recorder.trouble(Invariant.WRITES_RESUME, outage.describe() + ": " + String.join("; ", faults));
             }
         });
+    }
+
+    /**
+     * Prolongs faults on slow disks until an intact majority has written under them, or has exceeded the bound. Waiting
+     * for the whole bound would take up to minutes.
+     */
+    private void awaitSlowWrite(List<Nemesis.Harm> harms, LivenessCheck liveness, Duration bound)
+            throws InterruptedException {
+        // Writes from before the faults can still be acknowledged, and prove nothing.
+        Deadline.after(TIMEOUT).pause(nemesis.syncTime().multipliedBy(2));
+        long since = recorder.now();
+        Deadline limit = Deadline.after(bound.plus(BEYOND_BOUND));
+        while (liveness.lacksWrite(harms, since) && !limit.isOver()) {
+            limit.pause(Duration.ofMillis(100));
+        }
     }
 
     private Set<Theme> some(int count) {

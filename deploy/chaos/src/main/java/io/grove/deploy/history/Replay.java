@@ -8,6 +8,7 @@ import static io.grove.deploy.history.Invariant.SEQUENTIAL_CONSISTENCY;
 
 import io.grove.deploy.history.Entry.Call;
 import io.grove.deploy.history.Entry.Told;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,6 +16,7 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -33,7 +35,7 @@ final class Replay {
     private final Findings findings;
     private final ReferenceTree tree = new ReferenceTree();
     private final FenceCheck fences;
-    private final Map<Long, Set<ReferenceTree.Change>> seen = new TreeMap<>();
+    private final TreeMap<Long, Set<ReferenceTree.Change>> seen = new TreeMap<>();
     private final Map<Long, Told> evidence = new HashMap<>();
     private final Iterator<Call> reads;
     private final long certainZxid;
@@ -173,7 +175,10 @@ final class Replay {
 
     /** Applies a write with an unknown outcome, if it makes these changes; returns whether there is one. */
     private boolean openWrite(long zxid, Set<ReferenceTree.Change> changes) {
-        for (Call call : List.copyOf(order.open)) {
+        List<Call> candidates = new ArrayList<>(order.open);
+        laterDeletion(zxid, changes)
+                .ifPresent(gone -> candidates.sort(Comparator.comparing(call -> !couldEndWith(call.session(), gone))));
+        for (Call call : candidates) {
             if (!ends.containsKey(call.session())) {
                 Outcome outcome = tree.apply(call.request(), call.session(), zxid);
                 if (outcome.isSuccess() && new HashSet<>(tree.changes()).equals(changes) && isOwnerAsSeen(zxid)) {
@@ -185,6 +190,31 @@ final class Replay {
             }
         }
         return false;
+    }
+
+    /**
+     * The changes that later delete the znode which these changes create, unless a known write does that. A replayed event
+     * does not name the owner, but the end of the owner's session reveals it.
+     */
+    private Optional<Set<ReferenceTree.Change>> laterDeletion(long zxid, Set<ReferenceTree.Change> changes) {
+        return changes.stream()
+                .filter(change -> change.type().equals("CREATED"))
+                .findFirst()
+                .map(created -> new ReferenceTree.Change("DELETED", created.path()))
+                .flatMap(deleted -> seen.tailMap(zxid, false).entrySet().stream()
+                        .filter(later -> later.getValue().contains(deleted))
+                        .findFirst())
+                .filter(later -> !order.writes.containsKey(later.getKey()))
+                .map(Map.Entry::getValue);
+    }
+
+    /** Whether the session owns those of these znodes that exist now; if there are none, whether it owns nothing. */
+    private boolean couldEndWith(long session, Set<ReferenceTree.Change> gone) {
+        Set<Long> owners = gone.stream()
+                .map(change -> tree.owner(change.path()))
+                .filter(owner -> owner != 0)
+                .collect(Collectors.toSet());
+        return owners.isEmpty() ? tree.ephemerals(session).isEmpty() : owners.equals(Set.of(session));
     }
 
     /**

@@ -74,12 +74,7 @@ public enum Theme {
      * outage ({@code WriteBound}).
      */
     public boolean isPartial() {
-        return this == SLOW_DISK
-                || this == CONNECTIONS
-                || this == MTU
-                || this == BANDWIDTH
-                || this == LINK
-                || isExclusive();
+        return this == CONNECTIONS || this == MTU || this == BANDWIDTH || this == LINK || isExclusive();
     }
 
     /** Whether this fault is never combined with another, because it needs running members and writable disks. */
