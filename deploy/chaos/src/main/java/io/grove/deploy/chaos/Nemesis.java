@@ -282,6 +282,7 @@ final class Nemesis {
 
     private Harm restart() throws EnsembleException, InterruptedException, TimeoutException {
         List<String> ids = shuffled();
+        slowDisks.spreadToAll();
         Duration syncs = syncTime().multipliedBy(RESTART_SYNCS_MAX);
         for (String id : ids) {
             members.restart(id, syncs);

@@ -259,6 +259,35 @@ class HistoryCheckerTest {
         assertThat(HistoryChecker.check(history).violations()).isEmpty();
     }
 
+    /** Neither create has a response, its event names no owner, and the later one is recorded first. */
+    @Test
+    void acceptsUnansweredCreatesWhoseOwnerOnlyTheSessionsEndReveals() {
+        List<Call> creates = history.stream()
+                .filter(entry ->
+                        entry instanceof Call call && call.request().mode().equals("EPHEMERAL_SEQUENTIAL"))
+                .map(Call.class::cast)
+                .toList();
+        history.removeAll(creates);
+        for (Call create : List.of(creates.get(1), creates.get(0))) {
+            history.add(create);
+            outcome(create, outcome -> Outcome.failed("OUTCOME_UNKNOWN", 0));
+        }
+        history.replaceAll(entry -> entry instanceof Told event && event.path().startsWith("/r/lock/l-")
+                ? new Told(
+                        event.step(),
+                        event.at(),
+                        event.client(),
+                        event.watch(),
+                        event.type(),
+                        event.path(),
+                        event.zxid(),
+                        null,
+                        null)
+                : entry);
+
+        assertThat(HistoryChecker.check(history).violations()).isEmpty();
+    }
+
     @Test
     void detectsEarlySessionExpiry() {
         history.removeIf(entry -> entry instanceof Life life && life.what() == Life.What.CLOSING);
