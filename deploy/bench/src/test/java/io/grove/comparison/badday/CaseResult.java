@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The outcomes of one case, and the verdict on them.
@@ -16,15 +17,17 @@ public record CaseResult(BadDay day, Map<String, Outcome> outcomes, List<Accepte
 
     /** Whether Grove was worse, and no exception accepts that. */
     public boolean isFailure() {
-        return !worse().isEmpty() && exception().isEmpty();
+        return worse().stream().anyMatch(respect -> exception(respect).isEmpty());
     }
 
     List<String> worse() {
         return outcomes.size() < 2 ? List.of() : Verdict.worse(outcomes.get(GROVE), outcomes.get(ZOOKEEPER));
     }
 
-    private Optional<AcceptedException> exception() {
-        return exceptions.stream().filter(one -> one.cases().test(day)).findFirst();
+    private Optional<AcceptedException> exception(String respect) {
+        return exceptions.stream()
+                .filter(one -> one.respects().contains(respect) && one.cases().test(day))
+                .findFirst();
     }
 
     /** The column titles for {@link #row}. */
@@ -52,9 +55,9 @@ public record CaseResult(BadDay day, Map<String, Outcome> outcomes, List<Accepte
         if (worse().isEmpty()) {
             return outcomes.size() < 2 ? "-" : "ok";
         }
-        String respects = String.join(", ", worse());
-        return exception()
-                .map(one -> "accepted: %s (%s: %s)".formatted(respects, one.name(), one.reason()))
-                .orElse("WORSE: " + respects);
+        return worse().stream()
+                .map(respect -> respect
+                        + exception(respect).map(one -> " (" + one.name() + ")").orElse(""))
+                .collect(Collectors.joining(", ", isFailure() ? "WORSE: " : "accepted: ", ""));
     }
 }

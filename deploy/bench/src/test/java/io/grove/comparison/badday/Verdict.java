@@ -6,6 +6,8 @@ import java.util.List;
 
 /** Decides whether a case was worse on Grove than on ZooKeeper. */
 final class Verdict {
+    static final String OUTAGE = "outage";
+
     private static final Duration TOLERANCE_MIN = Duration.ofSeconds(1);
 
     private Verdict() {}
@@ -16,7 +18,7 @@ final class Verdict {
         if (zooKeeper.hasRecovered() && !grove.hasRecovered()) {
             respects.add("recovery");
         } else if (isOutageLonger(grove, zooKeeper)) {
-            respects.add("outage");
+            respects.add(OUTAGE);
         }
         for (Loss loss : Loss.values()) {
             boolean isWorse = switch (loss) {

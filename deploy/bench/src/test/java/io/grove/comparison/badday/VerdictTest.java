@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class VerdictTest {
@@ -60,15 +61,28 @@ class VerdictTest {
     @Test
     void anExceptionAcceptsOnlyItsCasesAndTheSummaryStillCountsThem() {
         Map<String, Outcome> outcomes = Map.of(GROVE, losing(Loss.JOB, 1), ZOOKEEPER, outage(500));
-        CaseResult accepted =
-                new CaseResult(DAY, outcomes, List.of(new AcceptedException("three", day -> day.voters() == 3, "why")));
-        CaseResult failed =
-                new CaseResult(DAY, outcomes, List.of(new AcceptedException("five", day -> day.voters() == 5, "why")));
+        CaseResult accepted = new CaseResult(
+                DAY,
+                outcomes,
+                List.of(new AcceptedException("three", day -> day.voters() == 3, Set.of(Loss.JOB.title()))));
+        CaseResult failed = new CaseResult(
+                DAY,
+                outcomes,
+                List.of(new AcceptedException("five", day -> day.voters() == 5, Set.of(Loss.JOB.title()))));
 
         assertThat(accepted.isFailure()).isFalse();
         assertThat(failed.isFailure()).isTrue();
         assertThat(new Summary(List.of(GROVE, ZOOKEEPER), List.of(accepted, failed)).rows())
                 .containsExactly(List.of("slow syncs", "2", "0.0 s", "0.5 s", "jobs 2", "none", "2 (1 accepted)"));
+    }
+
+    @Test
+    void anExceptionAcceptsNoOtherLoss() {
+        AcceptedException jobs = new AcceptedException("jobs", day -> true, Set.of(Loss.JOB.title()));
+
+        assertThat(new CaseResult(DAY, Map.of(GROVE, losing(Loss.SESSION, 1), ZOOKEEPER, outage(500)), List.of(jobs))
+                        .isFailure())
+                .isTrue();
     }
 
     @Test
