@@ -141,7 +141,9 @@ final class DiskMonitor implements AutoCloseable {
         }
     }
 
-    /** Completes with whether a probe write that begins after this call was synced. Concurrent callers share a write. */
+    /**
+     * Completes with whether a probe write that begins after this call was synced. Concurrent callers share a write.
+     */
     CompletableFuture<Boolean> probeNow() {
         CompletableFuture<Boolean> fresh = new CompletableFuture<>();
         CompletableFuture<Boolean> queued = requestedProbe.compareAndExchange(null, fresh);

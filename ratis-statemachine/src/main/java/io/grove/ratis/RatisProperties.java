@@ -98,8 +98,8 @@ final class RatisProperties {
 
     /**
      * Must be called after the server has read the properties, and before its division does. The division uses the
-     * step-down wait time for something else: a former leader does not stand for election for that long, although it may
-     * be the only member that can win.
+     * step-down wait time for something else: a former leader does not stand for election for that long, although it
+     * may be the only member that can win.
      */
     static void adaptForDivision(RaftProperties properties) {
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(

@@ -25,8 +25,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Makes a leader step down that has lost its majority, or that {@linkplain CommitStall cannot commit} and has found a
- * {@linkplain SuccessorSearch successor}. Ratis checks only the majority, and only when it has had nothing to do for an election timeout and no new member is catching up.
- * One thread calls {@link #tick}, several times a second. That thread must never wait for the disk.
+ * {@linkplain SuccessorSearch successor}. Ratis checks only the majority, and only when it has had nothing to do for an
+ * election timeout and no new member is catching up. One thread calls {@link #tick}, several times a second. That
+ * thread must never wait for the disk.
  */
 final class StepDownMonitor {
     // Operators know the logger by this name.
@@ -63,7 +64,9 @@ final class StepDownMonitor {
         ElectionTimer.setLeaderSilenceMax(division, () -> silenceMaxMs() + ElectionTimer.maxMs(division));
     }
 
-    /** Checks once. {@code diskStalledMs} is {@link DiskMonitor#stalledMs}, which also reveals an idle leader's stall. */
+    /**
+     * Checks once. {@code diskStalledMs} is {@link DiskMonitor#stalledMs}, which also reveals an idle leader's stall.
+     */
     void tick(long diskStalledMs) {
         pauses.tick();
         DivisionInfo info = division.getInfo();

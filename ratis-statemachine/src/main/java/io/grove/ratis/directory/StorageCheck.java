@@ -134,9 +134,9 @@ public final class StorageCheck {
     }
 
     /**
-     * Writes a term far beyond the last known one, because the last term and vote are lost, and the {@link MemberMemory}
-     * may be stale. No member has voted yet in a term that no ensemble can reach, so this member may vote again in such
-     * a term.
+     * Writes a term far beyond the last known one, because the last term and vote are lost, and the {@link
+     * MemberMemory} may be stale. No member has voted yet in a term that no ensemble can reach, so this member may vote
+     * again in such a term.
      */
     private void beginNewTerm(long knownTerm, String reason) throws IOException {
         Path file = voteFile();

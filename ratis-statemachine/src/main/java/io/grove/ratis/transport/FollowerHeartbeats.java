@@ -64,8 +64,8 @@ final class FollowerHeartbeats {
     }
 
     /**
-     * Milliseconds until the follower has been sent nothing for too long. A distant follower's replies say nothing about
-     * that, because they answer requests of a round trip ago.
+     * Milliseconds until the follower has been sent nothing for too long. A distant follower's replies say nothing
+     * about that, because they answer requests of a round trip ago.
      */
     long idleWaitMs() {
         return electionTimeoutMinMs / 2 - TimeUnit.NANOSECONDS.toMillis(Timestamp.currentTimeNanos() - sentNanos);

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
@@ -27,12 +26,14 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link #sync} corrects the last two. Thread-safe; no method may be called with the division's lock.
  */
 final class TermGuard {
+    /** Ratis does not signal the end of a candidacy or of its thread, so a wait checks for those at this interval. */
     private static final long POLL_MS = 10;
 
     private final Runnable candidacyEnded;
     private final AtomicInteger changes = new AtomicInteger();
     private final AtomicInteger syncs = new AtomicInteger();
     private final Object directoryLock = new Object();
+    private final Object changeEnded = new Object();
 
     /** Completes when the threads of all ended candidacies have exited. Set under the division's lock. */
     private volatile CompletableFuture<?> electionThreads = CompletableFuture.completedFuture(null);
@@ -53,6 +54,9 @@ final class TermGuard {
             return handler.get();
         } finally {
             changes.decrementAndGet();
+            synchronized (changeEnded) {
+                changeEnded.notifyAll();
+            }
         }
     }
 
@@ -80,9 +84,11 @@ final class TermGuard {
      */
     void awaitOtherWriters(RaftServer.Division division, CompletableFuture<?> earlier) throws InterruptedIOException {
         try {
-            while ((changes.get() > 0 || !earlier.isDone())
-                    && division.getInfo().isCandidate()) {
-                TimeUnit.MILLISECONDS.sleep(POLL_MS);
+            synchronized (changeEnded) {
+                while ((changes.get() > 0 || !earlier.isDone())
+                        && division.getInfo().isCandidate()) {
+                    changeEnded.wait(POLL_MS);
+                }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -152,8 +158,9 @@ final class TermGuard {
     }
 
     /**
-     * Ends a candidacy whose vote is neither written nor being synced. Ratis's election thread exits if that write fails,
-     * and the member would stay a candidate forever. On a frozen volume the thread is still running, and is awaited.
+     * Ends a candidacy whose vote is neither written nor being synced. Ratis's election thread exits if that write
+     * fails, and the member would stay a candidate forever. On a frozen volume the thread is still running, and is
+     * awaited.
      */
     void endFailedCandidacy(RaftServer.Division division) throws IOException {
         if (isUnwrittenCandidate(division) && !hasTemporaryFile(division)) {

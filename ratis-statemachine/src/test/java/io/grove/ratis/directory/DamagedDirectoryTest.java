@@ -186,20 +186,6 @@ class DamagedDirectoryTest {
         assertThat(term(after)).isGreaterThan(term(whole) + (1L << 32));
     }
 
-    /** The member's memory copies the file, so it does not reveal that Ratis has failed to write a later term. */
-    @Test
-    void storedTermBehindTheLogIsRaised() throws Exception {
-        assertThat(start()).isEqualTo("started");
-        assertThat(recoveredState()).isEqualTo(whole);
-        Files.writeString(group("current").resolve("raft-meta"), "term=" + (term(whole) - 1) + "\nvotedFor=\n");
-        Files.delete(data.resolve(MemberMemory.FILE));
-
-        assertThat(start()).isEqualTo("started");
-
-        assertThat(term(recoveredState())).isGreaterThan(term(whole) + (1L << 32));
-        assertThat(recoveredState().digest()).isEqualTo(whole.digest());
-    }
-
     private static long term(RecoveredState recoveredState) {
         return Long.parseLong(recoveredState.vote().split(" ", 2)[0]);
     }

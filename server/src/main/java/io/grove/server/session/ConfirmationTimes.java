@@ -31,8 +31,8 @@ public record ConfirmationTimes(long tickMs) {
 
     /**
      * Whether a member gives up a client whose activity has waited this long for its confirmation. While other
-     * confirmations keep arriving, the member is not cut off but behind a slow link, and the client may wait for half of
-     * its timeout.
+     * confirmations keep arriving, the member is not cut off but behind a slow link, and the client may wait for half
+     * of its timeout.
      *
      * @param silentMs the time since the last confirmation. In a partition, that is at most the usual delay of a
      *     confirmation less than {@code waitedMs}

@@ -209,7 +209,7 @@ class ConfirmationsTest {
         long zxid = ensemble.oracle.zxid();
         ensemble.log.commitDelayMs(3_000);
 
-        stream.submit(1, 0, new Request.Write(new Command.SetData(ZnodePath.ROOT, new byte[1], Expected.ANY), null));
+        stream.submit(1, 1, new Request.Write(new Command.SetData(ZnodePath.ROOT, new byte[1], Expected.ANY), null));
         ensemble.time.advance(8_000);
 
         assertThat(frames(stream)).singleElement().isInstanceOf(OutboundFrame.ResponseFrame.class);

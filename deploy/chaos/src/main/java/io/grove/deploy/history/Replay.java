@@ -193,8 +193,8 @@ final class Replay {
     }
 
     /**
-     * The changes that later delete the znode which these changes create, unless a known write does that. A replayed event
-     * does not name the owner, but the end of the owner's session reveals it.
+     * The changes that later delete the znode which these changes create, unless a known write does that. A replayed
+     * event does not name the owner, but the end of the owner's session reveals it.
      */
     private Optional<Set<ReferenceTree.Change>> laterDeletion(long zxid, Set<ReferenceTree.Change> changes) {
         return changes.stream()

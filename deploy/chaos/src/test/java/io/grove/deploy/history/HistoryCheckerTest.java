@@ -270,7 +270,7 @@ class HistoryCheckerTest {
         history.removeAll(creates);
         for (Call create : List.of(creates.get(1), creates.get(0))) {
             history.add(create);
-            outcome(create, outcome -> Outcome.failed("OUTCOME_UNKNOWN", 0));
+            outcome(create, outcome -> Outcome.failed("CLOSED", 0));
         }
         history.replaceAll(entry -> entry instanceof Told event && event.path().startsWith("/r/lock/l-")
                 ? new Told(
