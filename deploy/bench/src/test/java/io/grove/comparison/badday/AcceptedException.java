@@ -64,7 +64,7 @@ public record AcceptedException(String name, Predicate<BadDay> cases, Set<String
             case PAUSE -> day.severity() > UNCONFIRMED_MS;
             case LOSS -> day.severity() >= 20;
             case LINK -> true;
-            case RTT -> false;
+            case RTT -> day.severity() >= 500 && losesItsLeader(day);
         };
     }
 }
