@@ -5,8 +5,8 @@ import io.grove.machine.MachineState;
 import java.util.List;
 
 /**
- * Receives the effects of the log on the state, on the apply thread, in log order. An implementation must not block and
- * must not throw.
+ * Receives the effects of the log on the state, on the apply thread, in log order. An implementation must not throw,
+ * and may wait only briefly and for nothing that depends on the log.
  */
 public interface AppliedListener {
     /** The commands of one log entry were applied. */

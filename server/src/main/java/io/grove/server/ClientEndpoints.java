@@ -33,6 +33,7 @@ final class ClientEndpoints implements AutoCloseable {
         NetworkBuffers buffers = NetworkBuffers.of(config, connectionsMax, services.ticker(), services.meters());
         RequestPipeline pipeline = services.core().pipeline();
         pipeline.followFreeConnections(buffers.connections()::free);
+        pipeline.followSendBuffers(buffers.responses());
         pipeline.followConnectionReserve(buffers.connections());
         pipeline.reserves()
                 .add(Overload.CONNECTIONS.label(), buffers.connections().reserve());

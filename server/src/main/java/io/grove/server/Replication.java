@@ -58,7 +58,7 @@ final class Replication implements AutoCloseable {
         core = new MemberCore(self, () -> ConfigText.of(log().membership()), config, ports);
         log = new RatisNode(
                 CoreSettings.ratis(config, peers.tls(), ticker::wallMillis),
-                core.appliedListener(),
+                core.pacedAppliedListener(),
                 core.leadershipListener(),
                 observation.registry(),
                 failed,

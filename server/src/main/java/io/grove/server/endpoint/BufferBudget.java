@@ -2,6 +2,8 @@ package io.grove.server.endpoint;
 
 import io.grove.server.request.Overload;
 import io.grove.server.request.Reply.Rejection;
+import io.grove.server.session.SendBuffers;
+import io.grove.server.session.SessionOutbox;
 import io.grove.server.time.Ticker;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,7 +11,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * Limits the memory of messages between the network and the pipeline, in one direction: requests until they are parsed,
@@ -17,34 +22,38 @@ import java.util.function.Consumer;
  * <ul>
  * <li>A holder always gets {@link #SMALL_BYTES}, and more only if as much stays free as it then holds. A request
  *     therefore fits, however many larger requests there are.
- * <li>Some bytes cannot be rejected. When they exceed the limit, the largest holder is disconnected.
- * <li>When a holder is rejected, all holders that have not released their bytes within the timeout are disconnected.
+ * <li>If bytes do not fit, stalled holders are disconnected until they do: those whose clients have stopped in the
+ *     middle of a transfer, or have not completed it within the timeout.
+ * <li>Some bytes cannot be rejected. If they still exceed the limit, the largest holder is disconnected.
  * </ul>
  * <p>Thread-safe; no other lock is taken under its lock.
  */
-public final class BufferBudget {
+public final class BufferBudget implements SendBuffers {
     /** What a connection may always hold. */
     public static final int SMALL_BYTES = 64 << 10;
 
     private static final long RETRY_AFTER_MS = 100;
 
+    /** A search that finds too few stalled holders is not repeated for this long, because it scans all holders. */
+    private static final long SEARCH_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
     private final Overload limit;
     private final long bytesMax;
-    private final long timeoutNanos;
+    private final long timeoutMs;
     private final Ticker ticker;
 
-    // Guarded by this object.
+    // Changed under this object's lock; the bytes are also read without it.
     private final Set<Holder> holders = new HashSet<>();
-    private long bytes;
-    private long checkedNanos;
+    private final AtomicLong bytes = new AtomicLong();
+    private long searchedNanos;
 
     /** Creates a budget of which nothing is reserved. */
     public BufferBudget(Overload limit, long bytesMax, long timeoutMs, Ticker ticker) {
         this.limit = limit;
         this.bytesMax = bytesMax;
-        this.timeoutNanos = TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+        this.timeoutMs = timeoutMs;
         this.ticker = ticker;
-        this.checkedNanos = ticker.nanos();
+        this.searchedNanos = ticker.nanos() - SEARCH_PAUSE_NANOS;
     }
 
     /**
@@ -52,8 +61,13 @@ public final class BufferBudget {
      * @param disconnect closes the holder's connection for the given reason; called at most once, from any thread, and
      *     must not block or call back
      */
-    public synchronized Holder open(Consumer<Rejection> disconnect) {
-        Holder holder = new Holder(disconnect);
+    public Holder open(Consumer<Rejection> disconnect) {
+        return open(disconnect, () -> TimeUnit.NANOSECONDS.toMillis(ticker.nanos()));
+    }
+
+    /** Like {@link #open(Consumer)}, with the clock in milliseconds by which the connection's stalls are measured. */
+    synchronized Holder open(Consumer<Rejection> disconnect, LongSupplier clock) {
+        Holder holder = new Holder(disconnect, clock);
         holders.add(holder);
         return holder;
     }
@@ -68,40 +82,57 @@ public final class BufferBudget {
                 RETRY_AFTER_MS);
     }
 
-    synchronized long bytes() {
-        return bytes;
+    long bytes() {
+        return bytes.get();
     }
 
-    /**
-     * Closes the holders (connections) that have not released their bytes within the timeout. Checks at most ten times
-     * per timeout period, because it scans all holders.
-     */
-    private List<Holder> closeStuck() {
-        long now = ticker.nanos();
-        if (now - checkedNanos < timeoutNanos / 10) {
-            return List.of();
+    @Override
+    public boolean isCrowded() {
+        return bytes() > bytesMax / 2;
+    }
+
+    /** Leaves a quarter of the budget to the responses that cannot wait. */
+    @Override
+    public boolean makeRoom(long more) {
+        BooleanSupplier fits = () -> bytes() + Math.min(more, bytesMax / 4) <= bytesMax - bytesMax / 4;
+        if (!fits.getAsBoolean()) {
+            List<Holder> closed = new ArrayList<>();
+            synchronized (this) {
+                closeStalled(fits, closed);
+            }
+            disconnect(closed);
         }
-        checkedNanos = now;
-        List<Holder> stuck = holders.stream()
-                .filter(holder -> holder.held > SMALL_BYTES && now - holder.dueSinceNanos > timeoutNanos)
+        return fits.getAsBoolean();
+    }
+
+    /** Closes stalled holders, the largest first, until a condition holds. */
+    private void closeStalled(BooleanSupplier isEnough, List<Holder> closed) {
+        if (isEnough.getAsBoolean() || ticker.nanos() - searchedNanos < SEARCH_PAUSE_NANOS) {
+            return;
+        }
+        List<Holder> stalled = holders.stream()
+                .filter(Holder::isStalled)
+                .sorted(Comparator.comparingLong(holder -> -holder.held))
                 .toList();
-        stuck.forEach(Holder::close);
-        return stuck;
+        for (Holder holder : stalled) {
+            holder.close();
+            closed.add(holder);
+            if (isEnough.getAsBoolean()) {
+                return;
+            }
+        }
+        searchedNanos = ticker.nanos();
     }
 
-    private List<Holder> closeLargest() {
-        if (bytes <= bytesMax) {
-            return List.of();
-        }
-        List<Holder> closed = new ArrayList<>();
-        while (bytes > bytesMax) {
+    private void closeExcess(List<Holder> closed) {
+        closeStalled(() -> bytes() <= bytesMax, closed);
+        while (bytes() > bytesMax) {
             Holder largest = holders.stream()
                     .max(Comparator.comparingLong(holder -> holder.held))
                     .orElseThrow();
             largest.close();
             closed.add(largest);
         }
-        return closed;
     }
 
     private void disconnect(List<Holder> closed) {
@@ -113,20 +144,25 @@ public final class BufferBudget {
     /** The bytes of one connection. After it is closed it holds nothing and gets nothing. */
     public final class Holder implements AutoCloseable {
         private final Consumer<Rejection> disconnect;
+        private final LongSupplier clock;
+        private volatile long progressMs;
 
         // The reserved bytes. Guarded by the enclosing {@link BufferBudget}.
         private long held;
         private boolean isClosed;
+        /** The number of transfers in which the member waits for the client. */
+        private int awaited;
         /**
-         * The bytes that this connection must still release to count as making progress. Starts as all that it held at
-         * {@code dueSinceNanos}.
+         * The bytes that this connection must still release to complete its transfer. Starts as all that it held at
+         * {@code dueSinceMs}.
          */
         private long due;
 
-        private long dueSinceNanos;
+        private long dueSinceMs;
 
-        private Holder(Consumer<Rejection> disconnect) {
+        private Holder(Consumer<Rejection> disconnect, LongSupplier clock) {
             this.disconnect = disconnect;
+            this.clock = clock;
         }
 
         /** Reserves bytes if they fit; they must be released. */
@@ -141,31 +177,75 @@ public final class BufferBudget {
 
         private boolean take(long more, boolean isForced) {
             boolean isTaken;
-            List<Holder> closed;
+            List<Holder> closed = List.of();
             synchronized (BufferBudget.this) {
                 if (isClosed) {
                     return false;
                 }
-                isTaken = isForced || held + more <= Math.max(SMALL_BYTES, bytesMax - bytes - more);
+                // No holder gets more than half of the budget, so it is useless to disconnect others for that.
+                if (!isForced && !fits(more) && held + more <= bytesMax / 2) {
+                    closed = new ArrayList<>();
+                    closeStalled(() -> isClosed || fits(more), closed);
+                }
+                isTaken = !isClosed && (isForced || fits(more));
                 if (isTaken) {
                     add(more);
                 }
-                closed = isTaken ? closeLargest() : closeStuck();
+                if (bytes() > bytesMax) {
+                    closed = new ArrayList<>(closed);
+                    closeExcess(closed);
+                }
                 isTaken &= !isClosed;
             }
             disconnect(closed);
             return isTaken;
         }
 
+        private boolean fits(long more) {
+            return held + more <= Math.max(SMALL_BYTES, bytesMax - bytes() - more);
+        }
+
         private void add(long more) {
             boolean wasSmall = held <= SMALL_BYTES;
             held += more;
-            bytes += more;
+            bytes.addAndGet(more);
             due += Math.min(0, more);
+            if (held > SMALL_BYTES && (wasSmall || more < 0)) {
+                progressed();
+            }
             if (held > SMALL_BYTES && (wasSmall || due <= 0)) {
                 due = held;
-                dueSinceNanos = ticker.nanos();
+                dueSinceMs = clock.getAsLong();
             }
+        }
+
+        /** Bytes have crossed the connection's socket. Takes no lock. */
+        void progressed() {
+            progressMs = clock.getAsLong();
+        }
+
+        /** From now on, the member waits for the client to send or read a message. May be nested. */
+        public void awaitClient() {
+            synchronized (BufferBudget.this) {
+                if (awaited++ == 0) {
+                    progressed();
+                }
+            }
+        }
+
+        /** Ends one {@link #awaitClient}. */
+        public void stopAwaitingClient() {
+            synchronized (BufferBudget.this) {
+                awaited--;
+            }
+        }
+
+        /** A short silence counts only while the member waits for the client, and not the reverse. */
+        private boolean isStalled() {
+            long nowMs = clock.getAsLong();
+            return held > SMALL_BYTES
+                    && ((awaited > 0 && nowMs - progressMs >= SessionOutbox.STALL_MS)
+                            || nowMs - dueSinceMs > timeoutMs);
         }
 
         /** Releases reserved bytes. */

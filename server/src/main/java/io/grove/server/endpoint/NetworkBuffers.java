@@ -8,8 +8,14 @@ import io.grove.server.metrics.ServerMeters;
 import io.grove.server.request.Overload;
 import io.grove.server.time.Ticker;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
+import io.grpc.netty.shaded.io.netty.channel.EventLoop;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,9 +26,14 @@ import org.slf4j.LoggerFactory;
  * @param responses the budget for responses that the network has not taken yet
  * @param connections limits the number of connections
  * @param meters counts the connections that were evicted
+ * @param clocks the clock of each event loop that has had a connection
  */
 public record NetworkBuffers(
-        BufferBudget requests, BufferBudget responses, ConnectionLimit connections, ServerMeters meters) {
+        BufferBudget requests,
+        BufferBudget responses,
+        ConnectionLimit connections,
+        ServerMeters meters,
+        Map<EventLoop, LongSupplier> clocks) {
     // Operators know the logger by this name.
     private static final Logger LOG = LoggerFactory.getLogger("io.grove.server.endpoint.Transit");
 
@@ -48,24 +59,29 @@ public record NetworkBuffers(
                 new BufferBudget(Overload.BYTES, Math.max(least, HeapShare.TRANSIT.bytes()), timeoutMs, ticker),
                 new BufferBudget(Overload.OUTBOX, Math.max(least, heap / 4), timeoutMs, ticker),
                 new ConnectionLimit(connectionsMax, ticker, meters),
-                meters);
+                meters,
+                new ConcurrentHashMap<>());
     }
 
     /** Opens a connection's account in the memory budget for requests. It closes with the connection. */
     public BufferBudget.Holder requestsOf(Channel channel) {
-        return holder(requests, channel);
+        return holder(requests, channel, TransferProgress::ofReads);
     }
 
     /** Opens a connection's account in the memory budget for responses. It closes with the connection. */
     public BufferBudget.Holder responsesOf(Channel channel) {
-        return holder(responses, channel);
+        return holder(responses, channel, TransferProgress::ofWrites);
     }
 
-    private BufferBudget.Holder holder(BufferBudget pool, Channel channel) {
-        BufferBudget.Holder holder = pool.open(rejection -> {
-            Overloads.count(meters, rejection);
-            cutOff(channel, rejection.message());
-        });
+    private BufferBudget.Holder holder(
+            BufferBudget pool, Channel channel, Function<Runnable, ChannelHandler> observer) {
+        BufferBudget.Holder holder = pool.open(
+                rejection -> {
+                    Overloads.count(meters, rejection);
+                    cutOff(channel, rejection.message());
+                },
+                clocks.computeIfAbsent(channel.eventLoop(), LoopClock::new));
+        channel.pipeline().addFirst(observer.apply(holder::progressed));
         Future<?> unused = channel.closeFuture().addListener(closed -> holder.close());
         return holder;
     }

@@ -19,6 +19,7 @@ import io.grove.server.session.Confirmation;
 import io.grove.server.time.FollowUp;
 import io.grove.server.write.PeerInbox;
 import io.grove.server.write.UnverifiedHeartbeat;
+import io.grove.server.write.WritePause;
 import io.grove.tree.SessionId;
 import java.io.IOException;
 import java.util.List;
@@ -160,6 +161,9 @@ final class ForwardedFrames {
                 .forEach(heartbeat -> inbox.unverifiedReceived(new UnverifiedHeartbeat(
                         new SessionId(heartbeat.getSessionId()),
                         heartbeat.getSecretHash().toByteArray())));
+        activity.getPausesList()
+                .forEach(pause -> inbox.pauseReceived(
+                        new WritePause(new SessionId(pause.getSessionId()), pause.getDurationMs())));
     }
 
     static Set<SessionId> sessions(List<Long> ids) {

@@ -21,6 +21,7 @@ import io.grove.server.write.PeerLink;
 import io.grove.server.write.ReadIndexRequest;
 import io.grove.server.write.ReadIndexResponse;
 import io.grove.server.write.UnverifiedHeartbeat;
+import io.grove.server.write.WritePause;
 import io.grove.thread.Daemons;
 import io.grpc.Status;
 import java.io.EOFException;
@@ -137,6 +138,11 @@ public final class PeerForwarder implements PeerLink, PeerStream.Listener, AutoC
     @Override
     public boolean sendUnverified(MemberId leader, UnverifiedHeartbeat heartbeat) {
         return send(leader, current -> current.offerUnverified(heartbeat));
+    }
+
+    @Override
+    public boolean sendPause(MemberId leader, WritePause pause) {
+        return send(leader, current -> current.offerPause(pause));
     }
 
     private boolean send(MemberId leader, Predicate<PeerStream> offer) {

@@ -15,10 +15,13 @@ import io.grove.server.session.Confirmation;
 import io.grove.server.write.ReadIndexRequest;
 import io.grove.server.write.ReadIndexResponse;
 import io.grove.server.write.UnverifiedHeartbeat;
+import io.grove.server.write.WritePause;
 import io.grove.tree.SessionId;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +54,8 @@ final class PeerStream {
     private final Set<SessionId> alive = new LinkedHashSet<>();
 
     private final List<UnverifiedHeartbeat> unverified = new ArrayList<>();
+    /** The newest unsent pause of each session. */
+    private final Map<SessionId, WritePause> pauses = new LinkedHashMap<>();
     /** The newest unsent activity report. */
     private @Nullable ActivityReport report;
 
@@ -145,6 +150,17 @@ final class PeerStream {
         return true;
     }
 
+    boolean offerPause(WritePause pause) {
+        synchronized (this) {
+            if (isEnded) {
+                return false;
+            }
+            pauses.put(pause.sessionId(), pause);
+        }
+        send();
+        return true;
+    }
+
     private void send() {
         Carrier connected = carrier;
         if (connected != null) {
@@ -161,7 +177,7 @@ final class PeerStream {
     }
 
     private boolean hasActivity() {
-        return report != null || !alive.isEmpty() || !unverified.isEmpty();
+        return report != null || !alive.isEmpty() || !unverified.isEmpty() || !pauses.isEmpty();
     }
 
     /** Whether at most one small command and a few heartbeats are waiting. */
@@ -169,7 +185,7 @@ final class PeerStream {
         CommandEnvelope next = commands.peek();
         int readers = request == null ? 0 : request.readers().size();
         return (next == null || (commands.size() == 1 && next.encodedBytesMax() <= LITTLE_BYTES))
-                && alive.size() + unverified.size() + readers <= LITTLE_HEARTBEATS;
+                && alive.size() + unverified.size() + pauses.size() + readers <= LITTLE_HEARTBEATS;
     }
 
     /** Takes the next frame; null if nothing waits. Only one thread at a time may take and send frames. */
@@ -196,12 +212,17 @@ final class PeerStream {
         unverified.forEach(heartbeat -> frame.addUnverified(io.grove.peer.v1.UnverifiedHeartbeat.newBuilder()
                 .setSessionId(heartbeat.sessionId().value())
                 .setSecretHash(ByteString.copyFrom(heartbeat.secretHash()))));
+        pauses.values()
+                .forEach(pause -> frame.addPauses(io.grove.peer.v1.WritePause.newBuilder()
+                        .setSessionId(pause.sessionId().value())
+                        .setDurationMs(pause.durationMs())));
         if (report != null) {
             frame.setStamp(report.stamp()).setUrgent(report.isUrgent());
             report = null;
         }
         alive.clear();
         unverified.clear();
+        pauses.clear();
         return ForwardRequest.newBuilder().setActivity(frame).build();
     }
 
@@ -266,5 +287,6 @@ final class PeerStream {
         report = null;
         alive.clear();
         unverified.clear();
+        pauses.clear();
     }
 }

@@ -24,6 +24,9 @@ final class AdmissionController {
     private final Map<Owner, Share> unaryShares = new HashMap<>();
     private final Usage allRequests = new Usage();
     private final Usage allBytes = new Usage();
+    private long stalledShares;
+    private long stalledRequests;
+    private long stalledBytes;
 
     AdmissionController(int requestsMax, long bytesMax) {
         this.requestsMax = requestsMax;
@@ -70,6 +73,7 @@ final class AdmissionController {
         private Owner owner;
         private int requests;
         private long bytes;
+        private boolean isStalled;
 
         private Share(Owner owner) {
             this.owner = owner;
@@ -104,6 +108,29 @@ final class AdmissionController {
                     RETRY_AFTER_MS);
         }
 
+        /** Records whether this share's requests wait for a client that has stopped reading. */
+        void setStalled(boolean isStalled) {
+            synchronized (AdmissionController.this) {
+                int sign = isStalled == this.isStalled ? 0 : isStalled ? 1 : -1;
+                this.isStalled = isStalled;
+                stalledShares += sign;
+                stalledRequests += (long) sign * requests;
+                stalledBytes += sign * bytes;
+            }
+        }
+
+        /**
+         * Whether the stalled shares together hold more than a quarter of the capacity, and this share at least as much
+         * as their average.
+         */
+        boolean mustGiveWay() {
+            synchronized (AdmissionController.this) {
+                return isStalled
+                        && ((stalledRequests > requestsMax / 4 && requests * stalledShares >= stalledRequests)
+                                || (stalledBytes > bytesMax / 4 && bytes * stalledShares >= stalledBytes));
+            }
+        }
+
         void release(long requestBytes) {
             synchronized (AdmissionController.this) {
                 add(-1, -requestBytes);
@@ -124,6 +151,7 @@ final class AdmissionController {
         /** Releases all remaining requests. */
         void releaseAll() {
             synchronized (AdmissionController.this) {
+                setStalled(false);
                 add(-requests, -bytes);
             }
         }
@@ -131,6 +159,10 @@ final class AdmissionController {
         private void add(int moreRequests, long moreBytes) {
             requests += moreRequests;
             bytes += moreBytes;
+            if (isStalled) {
+                stalledRequests += moreRequests;
+                stalledBytes += moreBytes;
+            }
             allRequests.add(owner, moreRequests);
             allBytes.add(owner, moreBytes);
         }

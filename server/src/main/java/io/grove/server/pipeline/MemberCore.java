@@ -31,6 +31,7 @@ import io.grove.server.time.LogClock;
 import io.grove.server.time.ScheduledTask;
 import io.grove.server.watch.ChangeHistory;
 import io.grove.server.watch.WatchTable;
+import io.grove.server.write.BurstThrottle;
 import io.grove.server.write.PeerInbox;
 import io.grove.server.write.StateLimit;
 import io.grove.server.write.WritePath;
@@ -122,11 +123,17 @@ public final class MemberCore {
         state.observe(sessions.slots());
         state.observe(pipeline.revocations());
         state.observe(pipeline.throttle());
+        state.observe(new BurstThrottle(state, pipeline.outboxes().backlogs(), writes.forwarder(), ports.scheduler()));
     }
 
     /** The listener for the commands that the log applies. */
     public AppliedListener appliedListener() {
         return state;
+    }
+
+    /** Like {@link #appliedListener}, for a log that has an apply thread of its own; see {@link PacedApply}. */
+    public AppliedListener pacedAppliedListener() {
+        return new PacedApply(state, pipeline.outboxes().backlogs());
     }
 
     /** Adds an observer of all applied commands. Must be called before the log runs. */

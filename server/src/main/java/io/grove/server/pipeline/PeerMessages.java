@@ -11,6 +11,7 @@ import io.grove.server.write.ReadIndexRequest;
 import io.grove.server.write.ReadIndexResponse;
 import io.grove.server.write.UnverifiedHeartbeat;
 import io.grove.server.write.WritePath;
+import io.grove.server.write.WritePause;
 import io.grove.tree.SessionId;
 import java.util.Collection;
 import java.util.List;
@@ -54,6 +55,11 @@ record PeerMessages(
     @Override
     public void unverifiedReceived(UnverifiedHeartbeat heartbeat) {
         heartbeats.received(heartbeat);
+    }
+
+    @Override
+    public void pauseReceived(WritePause pause) {
+        writes.batcher().pause(pause);
     }
 
     @Override

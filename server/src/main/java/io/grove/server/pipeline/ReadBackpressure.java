@@ -1,8 +1,6 @@
 package io.grove.server.pipeline;
 
 import io.grove.machine.MachineState;
-import io.grove.server.config.GroveConfig;
-import io.grove.server.config.Settings;
 import io.grove.server.read.QueryCost;
 import io.grove.server.read.Viewer;
 import io.grove.server.request.Query;
@@ -20,8 +18,10 @@ import java.util.Iterator;
  * together, and overflow the outbox of a client that reads as fast as it can.
  *
  * <p>A read must not see later writes of its session, so it can only be paused while these are unsent. Writes stay
- * pipelined as long as the estimated responses before them are small. Guarded by the state lock, unless a method says
- * otherwise.
+ * pipelined as long as the estimated responses before them are small.
+ *
+ * <p>Paused requests count as in flight. A client that has stopped reading is disconnected when others need that
+ * capacity. Guarded by the state lock, unless a method says otherwise.
  */
 final class ReadBackpressure {
     /**
@@ -42,7 +42,7 @@ final class ReadBackpressure {
     private final SessionConnection connection;
     private final SessionOutbox outbox;
     private final SessionLane lane;
-    private final long stallMsMax;
+    private final AdmissionController.Share share;
 
     /** The estimated size of the responses to the reads that wait in the session's queue. */
     private long waitingBytes;
@@ -55,21 +55,21 @@ final class ReadBackpressure {
     private long writeCount;
     private boolean isCheckScheduled;
     private boolean isPaused;
-    /** How long the next read has been paused. */
-    private long pausedMs;
 
     private record Write(long ordinal, long bytes) {}
 
     ReadBackpressure(
-            LocalState state, Scheduler scheduler, GroveConfig config, SessionConnection connection, SessionLane lane) {
+            LocalState state,
+            Scheduler scheduler,
+            SessionConnection connection,
+            SessionLane lane,
+            AdmissionController.Share share) {
         this.state = state;
         this.scheduler = scheduler;
         this.connection = connection;
         this.outbox = connection.outbox();
         this.lane = lane;
-        // Limit the pause only for gRPC clients, which can stay alive without reading; their outbox then overflows. A
-        // ZooKeeper client that stops reading no longer renews its session, which expires.
-        this.stallMsMax = connection.kind().repeatsRequests() ? config.get(Settings.REQUEST_TIMEOUT) : Long.MAX_VALUE;
+        this.share = share;
     }
 
     /** Whether a read should wait instead of being served now. Needs no lock. */
@@ -135,13 +135,10 @@ final class ReadBackpressure {
     }
 
     private boolean pauses(Query query) {
-        if (!shouldWait(query)) {
-            pausedMs = 0;
-            isPaused = false;
-            return false;
+        isPaused = shouldWait(query);
+        if (isPaused) {
+            outbox.onProgress(() -> scheduler.schedule(() -> state.locked(this::resume), 0));
         }
-        isPaused = pausedMs < stallMsMax;
-        outbox.onProgress(() -> scheduler.schedule(() -> state.locked(this::resume), 0));
         if (isPaused && !isCheckScheduled) {
             isCheckScheduled = true;
             scheduler.schedule(() -> state.locked(this::check), CHECK_MS);
@@ -151,7 +148,10 @@ final class ReadBackpressure {
 
     private void check() {
         isCheckScheduled = false;
-        pausedMs += isPaused ? CHECK_MS : 0;
+        share.setStalled(isPaused && !connection.isReleased() && outbox.isStalled());
+        if (share.mustGiveWay()) {
+            connection.evict("its waiting requests take capacity that other clients need");
+        }
         resume();
     }
 

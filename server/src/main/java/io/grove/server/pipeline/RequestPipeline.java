@@ -18,6 +18,7 @@ import io.grove.server.request.ServerResponse;
 import io.grove.server.session.OutboxBudget;
 import io.grove.server.session.OutboxLimits;
 import io.grove.server.session.ResponseEncoder;
+import io.grove.server.session.SendBuffers;
 import io.grove.server.session.SessionConnection;
 import io.grove.server.session.SessionOutbox;
 import io.grove.server.shares.Owner;
@@ -125,7 +126,7 @@ public final class RequestPipeline {
         admission = new AdmissionController(
                 config.get(Settings.REQUESTS_IN_FLIGHT_MAX), config.get(Settings.BYTES_IN_FLIGHT_MAX));
         credentials = new Credentials(state, reads.gate(), admission, config, ports);
-        outboxes = new OutboxBudget(config.get(Settings.OUTBOXES_BYTES_MAX));
+        outboxes = new OutboxBudget(config.get(Settings.OUTBOXES_BYTES_MAX), ports.ticker());
         Throttle throttle = new Throttle(
                 state,
                 ports.scheduler(),
@@ -155,6 +156,11 @@ public final class RequestPipeline {
     /** Sets the reserve that decides whether a connection may open a session. */
     public void followConnectionReserve(ConnectionReserve reserve) {
         sessions.follow(reserve);
+    }
+
+    /** Sets the buffers into which the endpoints drain the outboxes. */
+    public void followSendBuffers(SendBuffers buffers) {
+        outboxes.follow(buffers);
     }
 
     /** The failover reserves of this member. */
@@ -207,7 +213,7 @@ public final class RequestPipeline {
     private SessionStream connect(
             Caller caller, ClientKind kind, Executor executor, Runnable drain, ResponseEncoder encoder) {
         Owner owner = Owner.of(caller, new Object());
-        SessionOutbox outbox = new SessionOutbox(outboxLimits(kind), outboxes.of(owner), executor, drain, encoder);
+        SessionOutbox outbox = new SessionOutbox(outboxLimits(kind), outboxes, executor, drain, encoder);
         AdmissionController.Share share = admission.share(owner);
         return new SessionStream(
                 state,
@@ -238,7 +244,7 @@ public final class RequestPipeline {
                 new StreamWrites(state, writes, connection, share, watches, tenant, lastWriteNumber, end);
         StreamOrder order = new StreamOrder(state, reads.gate(), config, connection, share, ownWrites.lane());
         ReadBackpressure backpressure =
-                new ReadBackpressure(state, ports.scheduler(), config, connection, ownWrites.lane());
+                new ReadBackpressure(state, ports.scheduler(), connection, ownWrites.lane(), share);
         StreamReads ownReads =
                 new StreamReads(state, reads, ports.scheduler(), connection, share, order, watches, backpressure);
         StreamIdentity identity = new StreamIdentity(state, credentials, connection, ownWrites::endAfterWrites);
@@ -375,7 +381,8 @@ public final class RequestPipeline {
         Request.AddWatch request = new Request.AddWatch(watch, fromZxid);
         Bill bill = Billing.of(state.current(), caller, "", request);
         Owner owner = Owner.of(caller, new Object()).in(bill.tenant());
-        SessionOutbox outbox = new SessionOutbox(outboxLimits(), outboxes.of(owner), executor, drain);
+        SessionOutbox outbox = new SessionOutbox(outboxLimits(), outboxes, executor, drain);
+        outbox.moveTo(bill.tenant());
         WatchStream stream = new WatchStream(state, outbox, watch, caller, owner, watchStreams::closed);
         reports.check(state.current(), caller, SessionId.NONE, request);
         Reply.Rejection rejection = rules.checkPath(watch.path().value());
@@ -393,12 +400,12 @@ public final class RequestPipeline {
      * The outbox limits for a kind of client. A reattaching client sends all its watches and requests together. All
      * responses must fit, or the stream would end with OVERLOADED, the client would reattach, and so on forever.
      *
-     * <p>For a client that cannot read in pages, the longest response may use all free space.
+     * <p>For a client that cannot read in pages, the longest response may use half of the budget for all outboxes.
      */
     private OutboxLimits outboxLimits(ClientKind kind) {
         OutboxLimits own = kind.readsPages()
                 ? outboxLimits()
-                : new OutboxLimits(outboxLimits().framesMax(), config.get(Settings.OUTBOXES_BYTES_MAX));
+                : new OutboxLimits(outboxLimits().framesMax(), config.get(Settings.OUTBOXES_BYTES_MAX) / 2);
         return own.withFramesAtLeast(
                 2 * config.get(Settings.WATCHES_MAX) + 4 * config.get(Settings.WRITES_IN_FLIGHT_MAX) + SPARE_FRAMES);
     }

@@ -8,6 +8,7 @@ import io.grove.server.session.SessionOutbox;
 import io.grove.server.shares.Owner;
 import io.grove.server.state.LocalState;
 import io.grove.server.time.ScheduledTask;
+import io.grove.server.watch.EventBatch;
 import io.grove.server.watch.Watch;
 import io.grove.server.watch.WatchEvent;
 import io.grove.server.watch.WatchSink;
@@ -67,7 +68,9 @@ public final class WatchStream implements WatchSink {
                 ? state.resume(this, watch, zxid, StreamWatches.REPLAYED_EVENTS_MAX)
                 : state.resync(this, watch);
         if (!missed.isEmpty()) {
-            deliver(missed.get(missed.size() - 1).zxid(), missed);
+            long lastZxid = missed.get(missed.size() - 1).zxid();
+            outbox.offer(new OutboundFrame.Events(lastZxid, false, missed));
+            closeIfOneShot(lastZxid);
         }
     }
 
@@ -91,8 +94,12 @@ public final class WatchStream implements WatchSink {
     }
 
     @Override
-    public void deliver(long zxid, List<WatchEvent> events) {
-        outbox.offer(new OutboundFrame.Events(zxid, false, events));
+    public void deliver(EventBatch batch) {
+        outbox.offer(batch);
+        closeIfOneShot(batch.zxid());
+    }
+
+    private void closeIfOneShot(long zxid) {
         if (watch.mode().isOneShot()) {
             outbox.offer(new OutboundFrame.Closed(zxid));
         }

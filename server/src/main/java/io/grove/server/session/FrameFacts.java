@@ -1,9 +1,7 @@
 package io.grove.server.session;
 
 import io.grove.server.request.ReplyWeight;
-import io.grove.server.watch.EventNode;
 import io.grove.server.watch.WatchEvent;
-import org.jspecify.annotations.Nullable;
 
 /** The properties of a frame that an outbox needs: its position in the order, and its size. */
 public final class FrameFacts {
@@ -40,13 +38,9 @@ public final class FrameFacts {
             bytes += encoded.bytes();
         } else if (frame instanceof OutboundFrame.Events events) {
             for (WatchEvent event : events.events()) {
-                bytes += event.bytes() + bytes(event.node());
+                bytes += event.bytesWithNode();
             }
         }
         return bytes;
-    }
-
-    private static long bytes(@Nullable EventNode node) {
-        return node == null ? 0 : ReplyWeight.STAT_BYTES + ReplyWeight.of(node.data());
     }
 }

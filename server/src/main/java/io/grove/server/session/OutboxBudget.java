@@ -1,86 +1,144 @@
 package io.grove.server.session;
 
-import io.grove.server.shares.Owner;
-import io.grove.server.shares.Usage;
-import io.grove.tree.Caller;
+import io.grove.server.time.Ticker;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The total size of all outboxes of a member. It is limited, so that a thousand slow clients do not fill the heap even
- * though each stays within its own limit. It is shared by the rule of {@link Usage}, so that the fullest outboxes end
- * first. Thread-safe, without a lock.
+ * The memory of all outboxes of a member. Events that several outboxes share are counted once.
+ *
+ * <p>Memory stays in use only behind a client that does not take it, so only such <em>blocked</em> outboxes are ended
+ * when the limit is exceeded. Everything else is about to be sent, and its sources wait for that: reads until they
+ * {@linkplain #hasRoomFor fit}, and writes because of the {@link Backlogs}.
+ *
+ * <p>Thread-safe. Its lock may be taken under an outbox's lock, never the reverse.
  */
 public final class OutboxBudget {
-    private static final int SPARE_PART = 8;
+    /** Above this part of the limit, a stream may queue only one large response at a time. */
+    private static final int CROWDED_PART = 8;
+
+    /** An eviction frees this part of the limit, so that the outboxes are not sorted again for each frame. */
+    private static final int FREED_PART = 8;
 
     private final long bytesMax;
-    private final Usage usage;
-    private final Owner owner;
+    private final Ticker ticker;
+    private final Backlogs backlogs = new Backlogs();
+    private final AtomicLong total = new AtomicLong();
+    /** The part of the total that is neither shared nor in a blocked outbox. */
+    private final AtomicLong sendable = new AtomicLong();
+
+    private final AtomicBoolean isEvicting = new AtomicBoolean();
+    /** Guarded by this object. */
+    private final Set<SessionOutbox> blocked = new LinkedHashSet<>();
+
+    private volatile SendBuffers network = SendBuffers.UNLIMITED;
+
+    private record Candidate(SessionOutbox outbox, boolean isStalled, long bytes) {}
 
     /** Creates a budget with this limit in bytes. */
-    public OutboxBudget(long bytesMax) {
-        this(bytesMax, new Usage(), Owner.of(Caller.ANONYMOUS, Owner.ANY_CONNECTION));
-    }
-
-    private OutboxBudget(long bytesMax, Usage usage, Owner owner) {
+    public OutboxBudget(long bytesMax, Ticker ticker) {
         this.bytesMax = bytesMax;
-        this.usage = usage;
-        this.owner = owner;
+        this.ticker = ticker;
     }
 
-    /** A view of this budget for an owner's outbox. */
-    public OutboxBudget of(Owner client) {
-        return new OutboxBudget(bytesMax, usage, client);
+    /** Makes reads also wait for the buffers into which the outboxes are drained. */
+    public void follow(SendBuffers buffers) {
+        network = buffers;
     }
 
-    /** Transfers an outbox's {@code held} bytes to a tenant, and returns the view of this budget for the new owner. */
-    OutboxBudget movedTo(String tenant, long held) {
-        give(held);
-        usage.add(owner.in(tenant), held);
-        return of(owner.in(tenant));
+    /** The outboxes that events have filled faster than they were sent. */
+    public Backlogs backlogs() {
+        return backlogs;
+    }
+
+    long nanos() {
+        return ticker.nanos();
+    }
+
+    /** Records a change of the memory in use, and of its sendable part. */
+    void add(long bytes, long sendableBytes) {
+        if (bytes != 0) {
+            total.addAndGet(bytes);
+        }
+        if (sendableBytes != 0) {
+            sendable.addAndGet(sendableBytes);
+        }
+    }
+
+    /** Records whether an outbox is blocked and holds memory. */
+    synchronized void setEvictable(SessionOutbox outbox, boolean isEvictable) {
+        if (isEvictable) {
+            blocked.add(outbox);
+        } else {
+            blocked.remove(outbox);
+        }
+    }
+
+    /** Whether so much is queued that streams should keep their backlogs small. */
+    boolean isCrowded() {
+        return total.get() > bytesMax / CROWDED_PART || network.isCrowded();
+    }
+
+    boolean isHalfFull() {
+        return total.get() > bytesMax / 2;
+    }
+
+    /** Whether the limit is exceeded even without the blocked outboxes and the shared events. */
+    boolean isExhausted() {
+        return sendable.get() > bytesMax;
     }
 
     /**
-     * Reserves space for a frame, if there is enough.
-     *
-     * @param own current size of the outbox
-     * @param more size of the frame
+     * Whether a response of this size should be computed now. Blocked outboxes do not count, because they give way.
+     * Must not be called under an outbox's lock.
      */
-    boolean take(long own, long more) {
-        // Count the bytes before checking the limit, so that two threads cannot both take the last space.
-        usage.add(owner, more);
-        if (!usage.allows(owner, own + more, 0, bytesMax - usage.total() + more)) {
-            give(more);
-            return false;
+    boolean hasRoomFor(long bytes) {
+        long ahead = sendable.get();
+        return ahead + Math.min(bytes, bytesMax / 4) <= bytesMax / 2 && network.makeRoom(ahead + bytes);
+    }
+
+    /**
+     * Ends blocked outboxes if the limit is exceeded: first those whose clients have stopped reading, and the largest
+     * first. Must not be called under an outbox's lock.
+     */
+    void enforce() {
+        if (total.get() <= bytesMax || !isEvicting.compareAndSet(false, true)) {
+            return;
         }
-        return true;
+        try {
+            for (Candidate next : candidates()) {
+                if (total.get() <= bytesMax - bytesMax / FREED_PART) {
+                    return;
+                }
+                next.outbox().evict("all clients together may have " + bytesMax + " bytes queued");
+            }
+        } finally {
+            isEvicting.set(false);
+        }
     }
 
-    String tenant() {
-        return owner.tenant();
+    private List<Candidate> candidates() {
+        List<SessionOutbox> outboxes;
+        synchronized (this) {
+            outboxes = List.copyOf(blocked);
+        }
+        List<Candidate> candidates = new ArrayList<>();
+        for (SessionOutbox outbox : outboxes) {
+            candidates.add(new Candidate(outbox, outbox.isStalled(), outbox.bytes()));
+        }
+        candidates.sort(Comparator.comparing(Candidate::isStalled)
+                .thenComparingLong(Candidate::bytes)
+                .reversed());
+        return candidates;
     }
 
-    /** Whether the budget is so full that a frame may not fit. */
-    boolean isCrowded() {
-        return usage.total() > bytesMax / SPARE_PART;
-    }
-
-    /** Whether a frame would fit and still leave space for frames that other threads add meanwhile. */
-    boolean hasAmpleSpace(long own, long more) {
-        return usage.allows(owner, own, more, bytesMax - bytesMax / SPARE_PART - usage.total());
-    }
-
-    /** Reserves space for a stream's last frame, which is small and must always be sent. */
-    void takeForEnd(long more) {
-        usage.add(owner, more);
-    }
-
-    /** Frees space. */
-    void give(long less) {
-        usage.add(owner, -less);
-    }
-
-    /** Estimated total size of all outboxes. */
+    /** The estimated memory of all outboxes. */
     public long bytes() {
-        return usage.total();
+        return total.get();
     }
 }

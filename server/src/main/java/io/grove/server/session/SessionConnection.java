@@ -6,12 +6,11 @@ import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply;
 import io.grove.server.request.ServerResponse;
 import io.grove.server.shares.Owner;
-import io.grove.server.watch.WatchEvent;
+import io.grove.server.watch.EventBatch;
 import io.grove.server.watch.WatchSink;
 import io.grove.session.Session;
 import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
@@ -301,18 +300,25 @@ public final class SessionConnection implements WatchSink, Renewal {
         end(new OutboundFrame.Ended(rejection));
     }
 
+    /** Ends the stream of a client that does not read; see {@link SessionOutbox#evict}. Guarded by the state lock. */
+    public void evict(String reason) {
+        if (outbox.evict(reason)) {
+            onEnd.run();
+        }
+    }
+
     private void end(OutboundFrame lastFrame) {
         outbox.offer(lastFrame);
         onEnd.run();
     }
 
     @Override
-    public void deliver(long zxid, List<WatchEvent> events) {
+    public void deliver(EventBatch batch) {
         if (kind.takesEventsForHeartbeats()) {
             hasEventsInSilence = true;
         }
-        if (!outbox.offer(new OutboundFrame.Events(zxid, false, events))) {
-            throw new IllegalStateException("OUTBOX_ZXID_ORDER: an event of zxid " + zxid
+        if (!outbox.offer(batch)) {
+            throw new IllegalStateException("OUTBOX_ZXID_ORDER: an event of zxid " + batch.zxid()
                     + " came after something newer, session " + sessionId);
         }
     }

@@ -2,8 +2,10 @@ package io.grove.server.session;
 
 import io.grove.server.request.Overload;
 import io.grove.server.request.Reply;
+import io.grove.server.watch.EventBatch;
 import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,25 +18,32 @@ import org.jspecify.annotations.Nullable;
  * <p>OUTBOX_ZXID_ORDER: the zxids of frames never decrease, except for replayed events. A response that is older than
  * an existing frame is rejected, and the caller recomputes it from a newer state.
  *
- * <p>A client that reads too slowly fills the outbox. Then <em>all</em> waiting frames are dropped and the stream ends
- * with OVERLOADED: the client has received a prefix without gaps, reattaches, resends its pending writes, and resumes
- * its watches from the last zxid that it has seen. Frames are never dropped from the middle.
+ * <p>A client that reads too slowly fills its outbox, or holds memory that the {@link OutboxBudget} needs. Then
+ * <em>all</em> waiting frames are dropped and the stream ends with OVERLOADED: the client has received a prefix without
+ * gaps, reattaches, resends its pending writes, and resumes its watches from the last zxid that it has seen. Frames are
+ * never dropped from the middle.
  *
- * <p>Thread-safe; no other lock is taken under its lock. The endpoint drains the outbox: the stream's executor runs
- * {@code drain} when there is something to send, which polls until null is returned or the transport is not ready; when
- * the transport is ready again, the endpoint restarts the drain itself. The endpoint ensures that only one drain runs
- * at a time.
+ * <p>Thread-safe; only the locks of the budget are taken under its lock. The endpoint drains the outbox: the stream's
+ * executor runs {@code drain} when there is something to send, which polls until null is returned or the
+ * {@linkplain #transportFull transport is full}; when the transport is ready again, the endpoint restarts the drain
+ * itself. The endpoint ensures that only one drain runs at a time.
  */
 public final class SessionOutbox {
+    /** A client that has taken nothing for this long has stopped reading. */
+    public static final long STALL_MS = 500;
+
     /** Overhead of a frame: objects, queue entry, header. */
     static final int FRAME_OVERHEAD_BYTES = 64;
+
+    /** The queue entry for a shared batch of events, including the queue's spare capacity. */
+    static final int REFERENCE_BYTES = 8;
 
     private static final long OVERFLOW_RETRY_MS = 100;
 
     /** The size limit for the events in one frame, so that even clients that accept only 4 MiB can receive it. */
     private static final long EVENT_BYTES_MAX = 1 << 20;
 
-    /** A backlog of this size keeps the network busy, so further reads can wait. */
+    /** A backlog of this size keeps the network busy, so further reads and writes can wait. */
     private static final long BACKLOG_BYTES = 2 << 20;
     /**
      * Further reads wait once this many responses are still being computed. It is a count, because their size is
@@ -44,16 +53,29 @@ public final class SessionOutbox {
     /** A stream may always queue this much, however much is queued for others. */
     private static final long SMALL_BYTES = 16 << 10;
 
+    /** A backlog slows writers for at most this long. A client that has not caught up by then is too slow. */
+    private static final long CATCH_UP_MS = 10_000;
+
+    /** A queue that has held this many frames is replaced when it is empty, because it never shrinks. */
+    private static final int LARGE_QUEUE = 256;
+
     private final OutboxLimits limits;
-    private volatile OutboxBudget budget;
+    private final OutboxBudget budget;
     private final Executor executor;
     private final Runnable drain;
     private final ResponseEncoder encoder;
+    private volatile String tenant = "";
 
-    private final ArrayDeque<Slot> frames = new ArrayDeque<>();
+    /** Each entry is a {@link Slot}, or an {@link EventBatch} that other outboxes may hold too. */
+    private ArrayDeque<Object> entries = new ArrayDeque<>();
+
+    private boolean isQueueLarge;
+    /** The size of the waiting frames as messages. */
     private long bytes;
-    /** Size of the last polled frame: the transport holds it until it polls the next one. */
-    private long takenBytes;
+    /** The memory that belongs to this outbox alone. */
+    private long ownBytes;
+    /** The last polled entry: the transport holds it until it polls the next one. */
+    private @Nullable Object taken;
 
     private long lastZxid;
     /** The highest zxid of the polled frames. */
@@ -63,9 +85,16 @@ public final class SessionOutbox {
     /** The number of heartbeat responses to send ahead of the first unfilled position. */
     private int marksAhead;
 
+    /** Since when the transport has been full; null while it is not. */
+    private @Nullable Long blockedNanos;
+    /** When events first made a backlog since the outbox was last empty; null if they have not. */
+    private @Nullable Long behindNanos;
+
+    private boolean isEvictable;
+    private boolean isDrainAwaited;
     private boolean isEnded;
     private boolean isWoken;
-    private @Nullable Runnable onProgress;
+    private volatile @Nullable Runnable onProgress;
 
     /** The position of one frame, which may still be missing. Guarded by its outbox. */
     public static final class Slot {
@@ -111,7 +140,24 @@ public final class SessionOutbox {
             }
             wake = add(frame);
         }
-        wake(wake);
+        added(wake);
+        return true;
+    }
+
+    /** Like {@link #offer(OutboundFrame)}, for the events of a command that was just applied. Needs the state lock. */
+    public boolean offer(EventBatch batch) {
+        boolean wake;
+        synchronized (this) {
+            if (isEnded) {
+                return true;
+            }
+            if (batch.zxid() < lastZxid) {
+                return false;
+            }
+            lastZxid = batch.zxid();
+            wake = add(batch);
+        }
+        added(wake);
         return true;
     }
 
@@ -121,7 +167,7 @@ public final class SessionOutbox {
         synchronized (this) {
             wake = !isEnded && add(new OutboundFrame.Progress(0));
         }
-        wake(wake);
+        added(wake);
     }
 
     /** Acknowledges a heartbeat with the zxid up to which the client then has all events. Never rejected as too old. */
@@ -139,7 +185,7 @@ public final class SessionOutbox {
                 wake = add(new OutboundFrame.Progress(lastZxid));
             }
         }
-        wake(wake);
+        added(wake);
     }
 
     /**
@@ -160,7 +206,7 @@ public final class SessionOutbox {
                 wake = add(slot, 0);
             }
         }
-        wake(wake);
+        added(wake);
         return slot;
     }
 
@@ -183,23 +229,26 @@ public final class SessionOutbox {
                 return;
             }
             long size = FrameFacts.bytes(frame);
-            if (tryReserve(size)) {
+            if (fits(size)) {
                 awaited--;
                 slot.frame = frame;
                 slot.bytes = size;
                 bytes += size;
+                charge(size, 0);
                 wake = needsWaking();
             } else {
                 wake = overflow(size);
             }
         }
-        wake(wake);
+        added(wake);
     }
 
-    private void wake(boolean isNeeded) {
-        if (isNeeded) {
+    /** Completes an addition, without the lock. */
+    private void added(boolean wake) {
+        if (wake) {
             executor.execute(drain);
         }
+        budget.enforce();
     }
 
     private boolean add(OutboundFrame frame) {
@@ -210,7 +259,6 @@ public final class SessionOutbox {
             return add(slot, size);
         }
         isEnded = true;
-        budget.takeForEnd(size);
         addLast(slot, size);
         // Always wake the endpoint: even while it waits for its transport, it can send the last frame or report the end
         // in another way.
@@ -219,7 +267,7 @@ public final class SessionOutbox {
     }
 
     private boolean add(Slot slot, long size) {
-        if (frames.size() >= limits.framesMax() || !tryReserve(size)) {
+        if (entries.size() >= limits.framesMax() || !fits(size)) {
             slot.isDropped = true;
             return overflow(size);
         }
@@ -229,8 +277,91 @@ public final class SessionOutbox {
 
     private void addLast(Slot slot, long size) {
         slot.bytes = size;
-        frames.addLast(slot);
-        bytes += size;
+        enqueue(slot);
+        charge(size, 0);
+    }
+
+    private boolean add(EventBatch batch) {
+        long size = messageBytes(batch);
+        if (entries.size() >= limits.framesMax() || bytes + size > limits.bytesMax()) {
+            return overflow(size);
+        }
+        boolean isBehind = bytes >= backlogBytes()
+                || entries.size() >= limits.framesMax() / 4
+                || (bytes > SMALL_BYTES && budget.isHalfFull());
+        enqueue(batch);
+        charge(REFERENCE_BYTES, batch.retain());
+        if (isBehind) {
+            reportBacklog(size);
+        }
+        return needsWaking();
+    }
+
+    /** Slows the writes that feed this outbox, unless its client has stopped reading or cannot catch up. */
+    private void reportBacklog(long size) {
+        if (behindNanos == null) {
+            behindNanos = budget.nanos();
+        }
+        if (!isStalled() && ageMs(behindNanos) < CATCH_UP_MS) {
+            budget.backlogs().grown(size);
+        }
+        if (blockedNanos == null && !isDrainAwaited && hasNext()) {
+            isDrainAwaited = true;
+            budget.backlogs().awaitsDrain(this);
+        }
+    }
+
+    private long ageMs(long sinceNanos) {
+        return TimeUnit.NANOSECONDS.toMillis(budget.nanos() - sinceNanos);
+    }
+
+    private void enqueue(Object entry) {
+        entries.addLast(entry);
+        isQueueLarge |= entries.size() > LARGE_QUEUE;
+        bytes += messageBytes(entry);
+    }
+
+    private static long messageBytes(Object entry) {
+        return entry instanceof EventBatch batch ? FRAME_OVERHEAD_BYTES + batch.messageBytes() : ((Slot) entry).bytes;
+    }
+
+    private static @Nullable OutboundFrame frameOf(@Nullable Object entry) {
+        if (entry instanceof EventBatch batch) {
+            return new OutboundFrame.Events(batch.zxid(), false, batch.events());
+        }
+        return entry instanceof Slot slot ? slot.frame : null;
+    }
+
+    /** Records more memory in use, or less if the amounts are negative. */
+    private void charge(long own, long shared) {
+        ownBytes += own;
+        budget.add(own + shared, blockedNanos == null ? own : 0);
+        updateEvictable();
+    }
+
+    private void updateEvictable() {
+        boolean isNowEvictable = blockedNanos != null && ownBytes > 0;
+        if (isNowEvictable != isEvictable) {
+            isEvictable = isNowEvictable;
+            budget.setEvictable(this, isNowEvictable);
+        }
+    }
+
+    private void release(@Nullable Object entry) {
+        if (entry instanceof EventBatch batch) {
+            charge(-REFERENCE_BYTES, -batch.release());
+        } else if (entry instanceof Slot slot) {
+            slot.isDropped = true;
+            charge(-slot.bytes, 0);
+        }
+    }
+
+    /**
+     * Whether a frame that belongs to this outbox alone may be added. Reads wait before the budget is exhausted, so
+     * only frames that cannot wait, such as a flood of rejections, can exhaust it.
+     */
+    private boolean fits(long size) {
+        return bytes + size <= limits.bytesMax() && (ownBytes <= SMALL_BYTES || !budget.isExhausted());
     }
 
     /** Whether the outboxes of all clients hold so much that a small backlog may be too large. Needs no lock. */
@@ -238,12 +369,26 @@ public final class SessionOutbox {
         return budget.isCrowded();
     }
 
-    /** Whether responses of this total size should wait, because of this stream's backlog or that of all streams. */
-    public synchronized boolean shouldWait(long size) {
-        long backlog = bytes + takenBytes;
-        boolean isOwnTooLarge = bytes >= backlogBytes() || awaited >= BACKLOG_AWAITED;
-        boolean isTotalTooLarge = backlog + size > SMALL_BYTES && isCrowded() && !budget.hasAmpleSpace(bytes, size);
-        return !isEnded && (isOwnTooLarge || isTotalTooLarge);
+    /**
+     * Whether responses of this total size should wait. While the budget is crowded, a stream gets a large response
+     * only when its client has taken the previous one, so a client that does not read holds requests and not responses.
+     */
+    public boolean shouldWait(long size) {
+        synchronized (this) {
+            if (isEnded) {
+                return false;
+            }
+            if (bytes >= backlogBytes() || awaited >= BACKLOG_AWAITED) {
+                return true;
+            }
+            if (bytes + size <= SMALL_BYTES || !isCrowded()) {
+                return false;
+            }
+            if (bytes > SMALL_BYTES || awaited > 0 || blockedNanos != null) {
+                return true;
+            }
+        }
+        return !budget.hasRoomFor(size);
     }
 
     /** The queued size at which responses {@linkplain #shouldWait should wait}. */
@@ -251,38 +396,63 @@ public final class SessionOutbox {
         return Math.min(BACKLOG_BYTES, limits.bytesMax() / 4);
     }
 
-    /** Runs a task once, after the next frame was polled. It runs under the lock, so it must only schedule. */
+    /**
+     * Records that a read waits, and runs a task once when the transport next takes data. The task runs under the lock,
+     * so it must only schedule.
+     */
     public synchronized void onProgress(Runnable task) {
         onProgress = task;
     }
 
+    /** Whether a read has had to wait since the transport last took data. Needs no lock. */
+    public boolean hasWaitingRead() {
+        return onProgress != null;
+    }
+
     private void progressed() {
         Runnable task = onProgress;
-        onProgress = null;
         if (task != null) {
+            onProgress = null;
             task.run();
         }
     }
 
-    /** The tenant that is charged for this outbox, empty for none. Needs no lock. */
+    /** The tenant that is charged for sending this outbox, empty for none. Needs no lock. */
     public String tenant() {
-        return budget.tenant();
+        return tenant;
     }
 
-    /** Charges this outbox to a tenant from now on, or to no tenant if the name is empty. */
-    synchronized void moveTo(String tenant) {
-        budget = budget.movedTo(tenant, bytes + takenBytes);
-    }
-
-    /** Reserves this space, if it is free. */
-    private boolean tryReserve(long size) {
-        return bytes + size <= limits.bytesMax() && budget.take(bytes, size);
+    /** Charges the sending of this outbox to a tenant from now on, or to no tenant if the name is empty. */
+    public void moveTo(String newTenant) {
+        tenant = newTenant;
     }
 
     private boolean overflow(long size) {
-        long waiting = bytes;
+        return drop((bytes + size) + " bytes would be queued for it; the limit is " + limits.bytesMax() + " or "
+                + limits.framesMax() + " frames, and less while the buffers for all clients are full");
+    }
+
+    /**
+     * Drops the waiting frames and ends the stream, because others need what its client holds. Does nothing if the
+     * client has continued to read meanwhile.
+     *
+     * @return whether the stream was ended
+     */
+    public boolean evict(String reason) {
+        synchronized (this) {
+            if (blockedNanos == null) {
+                return false;
+            }
+            drop(reason);
+        }
+        executor.execute(drain);
+        return true;
+    }
+
+    private boolean drop(String reason) {
         discard();
-        return add(new OutboundFrame.Ended(rejection(waiting + size)));
+        return add(new OutboundFrame.Ended(Reply.Rejection.overloaded(
+                Overload.OUTBOX, "the client reads too slowly: " + reason, OVERFLOW_RETRY_MS)));
     }
 
     /** Whether the endpoint must be notified that there is something to send; it then counts as notified. */
@@ -293,31 +463,24 @@ public final class SessionOutbox {
     }
 
     private boolean hasNext() {
-        Slot first = frames.peekFirst();
-        return first != null && (first.frame != null || marksAhead > 0);
-    }
-
-    private Reply.Rejection rejection(long wanted) {
-        return Reply.Rejection.overloaded(
-                Overload.OUTBOX,
-                "the client reads too slowly: " + wanted + " bytes would be queued for it; the limit is "
-                        + limits.bytesMax() + " or " + limits.framesMax()
-                        + " frames, and no more than remains free for all clients",
-                OVERFLOW_RETRY_MS);
+        Object first = entries.peekFirst();
+        return first != null && (!(first instanceof Slot slot) || slot.frame != null || marksAhead > 0);
     }
 
     /** The next frame to send, or null when there is none; {@code drain} then runs again when one is added. */
     public synchronized @Nullable OutboundFrame poll() {
         releaseTaken();
-        Slot first = frames.peekFirst();
-        OutboundFrame frame = first == null ? null : first.frame;
-        if (first != null && frame != null) {
-            frames.removeFirst();
-            bytes -= first.bytes;
+        if (blockedNanos != null) {
+            unblock();
+            progressed();
+        }
+        OutboundFrame frame = frameOf(entries.peekFirst());
+        if (frame != null) {
+            taken = entries.removeFirst();
+            bytes -= messageBytes(taken);
             if (frame.isLast()) {
-                budget.give(first.bytes);
-            } else {
-                takenBytes = first.bytes;
+                releaseTaken();
+                drained();
             }
             sentZxid = Math.max(sentZxid, FrameFacts.orderZxid(frame));
             progressed();
@@ -328,24 +491,71 @@ public final class SessionOutbox {
             return new OutboundFrame.Progress(sentZxid);
         }
         isWoken = false;
+        drained();
         return null;
+    }
+
+    /** The endpoint has sent all that it can send for now. */
+    private void drained() {
+        if (isDrainAwaited) {
+            isDrainAwaited = false;
+            budget.backlogs().drained(this);
+        }
+        if (entries.isEmpty()) {
+            behindNanos = null;
+            entries = isQueueLarge ? new ArrayDeque<>() : entries;
+            isQueueLarge = false;
+        }
+    }
+
+    /** The transport takes no more until the client reads. The outbox counts as blocked until the next poll. */
+    public void transportFull() {
+        synchronized (this) {
+            drained();
+            if (blockedNanos != null || (isEnded && entries.size() <= 1)) {
+                return;
+            }
+            blockedNanos = budget.nanos();
+            budget.add(0, -ownBytes);
+            updateEvictable();
+        }
+        budget.enforce();
+    }
+
+    /** The client has taken a part of the last polled frame, so it has not stopped reading. */
+    public synchronized void transportProgressed() {
+        if (blockedNanos != null) {
+            unblock();
+        }
+    }
+
+    private void unblock() {
+        blockedNanos = null;
+        budget.add(0, ownBytes);
+        updateEvictable();
+    }
+
+    /** Whether the client has stopped reading. */
+    public synchronized boolean isStalled() {
+        return blockedNanos != null && ageMs(blockedNanos) >= STALL_MS;
     }
 
     /** Stops counting the last polled frame, because the transport has sent it or counts it itself. */
     public synchronized void releaseTaken() {
-        budget.give(takenBytes);
-        takenBytes = 0;
+        release(taken);
+        taken = null;
     }
 
     /** Drops all frames and accepts no more, because the stream is gone. */
     public synchronized void discard() {
-        frames.forEach(slot -> slot.isDropped = true);
-        frames.clear();
+        entries.forEach(this::release);
+        entries.clear();
+        releaseTaken();
+        transportProgressed();
+        drained();
         awaited = 0;
         marksAhead = 0;
-        budget.give(bytes + takenBytes);
         bytes = 0;
-        takenBytes = 0;
         isEnded = true;
     }
 
@@ -359,19 +569,18 @@ public final class SessionOutbox {
      * that client's resources.
      */
     public synchronized boolean isAtEnd() {
-        return isEnded && frames.size() == 1;
+        return isEnded && entries.size() == 1;
     }
 
     /** The last frame of the stream, while it is still queued; null if it was not added yet, or is already sent. */
     public synchronized @Nullable OutboundFrame last() {
-        Slot last = frames.peekLast();
-        OutboundFrame frame = last == null ? null : last.frame;
+        OutboundFrame frame = frameOf(entries.peekLast());
         return frame != null && frame.isLast() ? frame : null;
     }
 
     /** Number of waiting frames. */
     public synchronized int size() {
-        return frames.size();
+        return entries.size();
     }
 
     /**
@@ -387,7 +596,7 @@ public final class SessionOutbox {
         return limits.bytesMax();
     }
 
-    /** Estimated size of the waiting frames. */
+    /** Estimated size of the waiting frames, as if no other outbox shared them. */
     public synchronized long bytes() {
         return bytes;
     }

@@ -6,6 +6,7 @@ import io.grove.machine.MachineState;
 import io.grove.replication.AppliedListener;
 import io.grove.server.time.Ticker;
 import io.grove.server.watch.ChangeHistory;
+import io.grove.server.watch.EventBatch;
 import io.grove.server.watch.Replay;
 import io.grove.server.watch.ReplayBudget;
 import io.grove.server.watch.ReplayRateLimiter;
@@ -136,7 +137,7 @@ public final class LocalState implements AppliedListener {
             Map<WatchSink, List<WatchEvent>> events = matcher.match(next, changes);
             lastReceivers = events.size();
             if (lastReceivers > 0) {
-                deliver(next.zxid(), events);
+                EventBatch.deliver(next.zxid(), events);
             }
         }
         current = next;
@@ -172,12 +173,8 @@ public final class LocalState implements AppliedListener {
     private void forget(MachineState state) {
         history.follow(state.access(), state.zxid());
         history.reset(state.zxid());
-        deliver(state.zxid(), matcher.resyncAll(state.zxid()));
+        EventBatch.deliver(state.zxid(), matcher.resyncAll(state.zxid()));
         roots.reset(state);
-    }
-
-    private static void deliver(long zxid, Map<WatchSink, List<WatchEvent>> events) {
-        events.forEach((sink, ofSink) -> sink.deliver(zxid, ofSink));
     }
 
     private void runWaits(MachineState state) {

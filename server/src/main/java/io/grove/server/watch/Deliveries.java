@@ -3,6 +3,7 @@ package io.grove.server.watch;
 import io.grove.machine.MachineState;
 import io.grove.server.history.KeptState;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,16 +20,15 @@ final class Deliveries {
 
     private final MachineState after;
     private final Map<WatchSink, Delivery> numbered = new LinkedHashMap<>();
-    private final Map<WatchSink, List<WatchEvent>> unnumbered = new LinkedHashMap<>();
-    private int unnumberedLeft;
+    private final UnnumberedEvents unnumbered;
 
     /**
      * Collects the events of the command that produced this state.
      *
-     * @param unnumberedMax the limit on the events of all streams without watch ids together
+     * @param unnumberedMax see {@link UnnumberedEvents}
      */
     Deliveries(MachineState after, int unnumberedMax) {
-        this.unnumberedLeft = unnumberedMax;
+        this.unnumbered = new UnnumberedEvents(after.zxid(), unnumberedMax);
         this.after = after;
     }
 
@@ -37,26 +37,32 @@ final class Deliveries {
         if (fired.isEmpty()) {
             return;
         }
-        WatchEvent shared = new WatchEvent(after.zxid(), watchable.type(), watchable.path(), List.of(), null);
+        List<WatchSink> withoutIds = new ArrayList<>();
         fired.forEach((sink, watches) -> {
             if (!watchable.isVisibleTo(after.accessOf(sink.caller()))) {
                 return;
             }
             if (sink.numbersWatches()) {
                 numbered.computeIfAbsent(sink, s -> new Delivery(s, after)).add(watchable, watches);
-            } else if (unnumberedLeft > 0) {
-                unnumbered.computeIfAbsent(sink, s -> new ArrayList<>(1)).add(shared);
-                unnumberedLeft--;
             } else {
-                unnumbered.put(sink, List.of(WatchEvent.resyncOfAll(after.zxid())));
+                withoutIds.add(sink);
             }
         });
+        if (!withoutIds.isEmpty()) {
+            unnumbered.add(
+                    new WatchEvent(after.zxid(), watchable.type(), watchable.path(), List.of(), null), withoutIds);
+        }
     }
 
-    /** The events by sink. Nothing may be added afterwards. */
+    /** The events by sink. Sinks with equal events get the same list object. Nothing may be added afterwards. */
     Map<WatchSink, List<WatchEvent>> events() {
-        Map<WatchSink, List<WatchEvent>> events = unnumbered;
-        numbered.forEach((sink, delivery) -> events.put(sink, delivery.events()));
+        Map<WatchSink, List<WatchEvent>> events = new LinkedHashMap<>();
+        unnumbered.putInto(events);
+        Map<List<WatchEvent>, List<WatchEvent>> distinct = new HashMap<>();
+        numbered.forEach((sink, delivery) -> {
+            List<WatchEvent> own = delivery.events();
+            events.put(sink, numbered.size() == 1 ? own : distinct.computeIfAbsent(own, first -> first));
+        });
         return events;
     }
 

@@ -22,6 +22,7 @@ public record WatchEvent(
         @Nullable EventNode node) {
     private static final long EVENT_BYTES = 48;
     private static final long WATCH_ID_BYTES = 24;
+    private static final long NODE_BYTES = 112;
 
     /** Copies the list. */
     public WatchEvent {
@@ -31,6 +32,17 @@ public record WatchEvent(
     /** The event's estimated size without the znode. The size is similar on the heap and on the wire. */
     public long bytes() {
         return EVENT_BYTES + path.value().length() + WATCH_ID_BYTES * watchIds.size();
+    }
+
+    /** The event's estimated size with the znode. */
+    public long bytesWithNode() {
+        byte[] data = node == null ? null : node.data();
+        return objectBytes() + path.value().length() + (data == null ? 0 : data.length);
+    }
+
+    /** The event's estimated size without its path and data, which other events may share. */
+    long objectBytes() {
+        return EVENT_BYTES + WATCH_ID_BYTES * watchIds.size() + (node == null ? 0 : NODE_BYTES);
     }
 
     /** A RESYNC event for all watches of a sink without watch ids. */

@@ -17,9 +17,8 @@ import java.util.Map;
  */
 public final class WatchMatcher {
     /**
-     * The most events that one command may produce in total for sinks whose watches have no ids. Such watches take so
-     * little memory that their events might not fit in the heap. More events would not fit in the streams' send queues
-     * either.
+     * The most events that one command may produce in total for sinks whose watches have no ids; sinks with the same
+     * events count once. Such watches take so little memory that their events might not fit in the heap.
      */
     private static final int UNNUMBERED_EVENTS_MAX = 2_000_000;
 

@@ -2,7 +2,6 @@ package io.grove.server.watch;
 
 import io.grove.server.shares.Owner;
 import io.grove.tree.Caller;
-import java.util.List;
 
 /** The destination of the events of some watches: one stream of one client. Compared by identity. */
 public interface WatchSink {
@@ -40,8 +39,6 @@ public interface WatchSink {
     /**
      * Receives all events of one command, in order. Called under the state lock, in zxid order: an implementation must
      * only enqueue them.
-     *
-     * @param zxid zxid of that command
      */
-    void deliver(long zxid, List<WatchEvent> events);
+    void deliver(EventBatch batch);
 }

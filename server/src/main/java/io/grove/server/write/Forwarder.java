@@ -74,6 +74,15 @@ public final class Forwarder {
         otherLeader().ifPresent(leader -> peers.sendUnverified(leader, heartbeat));
     }
 
+    /** Asks the leader to pause a session's writes. The request may be lost. */
+    void pause(WritePause pause) {
+        if (leadership.isReadyHere()) {
+            batcher.pause(pause);
+        } else {
+            otherLeader().ifPresent(leader -> peers.sendPause(leader, pause));
+        }
+    }
+
     /** Sends commands in order; returns false if nothing was sent. */
     boolean send(List<CommandEnvelope> commands) {
         Leadership now = leadership;

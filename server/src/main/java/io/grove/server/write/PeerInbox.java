@@ -46,6 +46,9 @@ public interface PeerInbox {
     /** On the leader: receives a forwarded heartbeat whose secret must still be checked. */
     default void unverifiedReceived(UnverifiedHeartbeat heartbeat) {}
 
+    /** On the leader: receives a request to pause a session's writes. */
+    default void pauseReceived(WritePause pause) {}
+
     /** Commands of this member may have been lost: the stream broke, or the leader reported it. */
     void commandsLost();
 }

@@ -43,4 +43,13 @@ public interface PeerLink {
     default boolean sendUnverified(MemberId leader, UnverifiedHeartbeat heartbeat) {
         return false;
     }
+
+    /**
+     * Asks the leader to pause a session's writes.
+     *
+     * @return false if it was not sent
+     */
+    default boolean sendPause(MemberId leader, WritePause pause) {
+        return false;
+    }
 }

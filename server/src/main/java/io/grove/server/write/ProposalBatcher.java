@@ -136,7 +136,7 @@ public final class ProposalBatcher {
      *
      * @param clock stamps the entries
      * @param executor one thread, in order
-     * @param scheduler ends the wait of a command for a second one; null if none may wait
+     * @param scheduler ends pauses, and the wait of a command for a second one; null if no command may wait
      */
     public ProposalBatcher(
             LogClock clock,
@@ -212,6 +212,27 @@ public final class ProposalBatcher {
                 .collect(Collectors.groupingBy(CommandEnvelope::sessionId, LinkedHashMap::new, Collectors.toList()));
         bySession.values().forEach(ofSession -> submit(ofSession, onLost));
         onLost.run();
+    }
+
+    /**
+     * Holds back a session's commands for a while. A running pause is not extended, so the session keeps making
+     * progress.
+     */
+    public synchronized void pause(WritePause pause) {
+        if (log != null && scheduler != null && queue.pause(pause.sessionId())) {
+            scheduler.schedule(() -> resume(pause.sessionId()), pause.durationMs());
+        }
+    }
+
+    private void resume(SessionId session) {
+        boolean schedule;
+        synchronized (this) {
+            queue.resume(session);
+            schedule = needsSchedule();
+        }
+        if (schedule) {
+            execute(this::pump);
+        }
     }
 
     private boolean isSmall() {

@@ -2,8 +2,11 @@ package io.grove.server.write;
 
 import io.grove.command.CommandEnvelope;
 import io.grove.tree.SessionId;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 
 /**
@@ -15,6 +18,10 @@ final class ProposalQueue {
     private static final long SMALL_COMMAND_BYTES = 2 << 10;
 
     private final FairSessionQueue<Queued> queue;
+    /** The commands of the paused sessions, in order. They count toward the limits, but are not served. */
+    private final Map<SessionId, ArrayDeque<Queued>> paused = new LinkedHashMap<>();
+
+    private int pausedCommands;
     private final int commandsMax;
     private final long largeBytesMax;
     private long bytes;
@@ -35,7 +42,7 @@ final class ProposalQueue {
     }
 
     boolean hasCapacityFor(List<CommandEnvelope> commands) {
-        int free = commandsMax - queue.size() - commands.size();
+        int free = commandsMax - queue.size() - pausedCommands - commands.size();
         return free >= 0
                 && (free >= queue.size()
                         || commands.stream().allMatch(command -> queue.sizeOfTenant(command.sessionId()) <= free))
@@ -48,8 +55,38 @@ final class ProposalQueue {
             dropCopiesFrom(command);
         }
         Queued queued = new Queued(command, onLost, command.encodedBytesMax());
-        queue.add(queued);
         count(queued, 1);
+        ArrayDeque<Queued> held = paused.isEmpty() ? null : paused.get(command.sessionId());
+        if (held == null) {
+            queue.add(queued);
+        } else {
+            held.addLast(queued);
+            pausedCommands++;
+        }
+    }
+
+    /** Stops serving a session; returns false if it is already paused. */
+    boolean pause(SessionId session) {
+        if (paused.containsKey(session)) {
+            return false;
+        }
+        ArrayDeque<Queued> held = new ArrayDeque<>();
+        for (Queued last = queue.last(session); last != null; last = queue.last(session)) {
+            queue.removeLast(session);
+            held.addFirst(last);
+        }
+        paused.put(session, held);
+        pausedCommands += held.size();
+        return true;
+    }
+
+    /** Serves a session again, if it is paused. */
+    void resume(SessionId session) {
+        ArrayDeque<Queued> held = paused.remove(session);
+        if (held != null) {
+            held.forEach(queue::add);
+            pausedCommands -= held.size();
+        }
     }
 
     /**
@@ -94,6 +131,7 @@ final class ProposalQueue {
     }
 
     List<Queued> drain() {
+        List.copyOf(paused.keySet()).forEach(this::resume);
         bytes = 0;
         largeBytes = 0;
         List<Queued> all = new ArrayList<>(queue.size());

@@ -4,6 +4,7 @@ import io.grove.differential.GroveCore;
 import io.grove.differential.Op;
 import io.grove.differential.Step;
 import io.grove.differential.Target;
+import io.grove.server.watch.EventBatch;
 import io.grove.server.watch.Watch;
 import io.grove.server.watch.WatchEvent;
 import io.grove.server.watch.WatchEventType;
@@ -49,7 +50,8 @@ final class CoreWithWatches implements Target {
         }
 
         @Override
-        public void deliver(long zxid, List<WatchEvent> delivered) {
+        public void deliver(EventBatch batch) {
+            List<WatchEvent> delivered = batch.events();
             events.addAll(delivered);
         }
     }
@@ -72,8 +74,8 @@ final class CoreWithWatches implements Target {
         Session sender = sessions.get(step.sender());
         List<String> response = response(step, sender);
         if (step.op().isWrite()) {
-            matcher.match(core.state(), core.last().changes())
-                    .forEach((sink, events) -> sink.deliver(core.state().zxid(), events));
+            EventBatch.deliver(
+                    core.state().zxid(), matcher.match(core.state(), core.last().changes()));
         }
         List<String> lines = new ArrayList<>(taken(step.sender(), sender));
         lines.addAll(response);

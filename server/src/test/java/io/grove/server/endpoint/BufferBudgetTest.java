@@ -3,6 +3,7 @@ package io.grove.server.endpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.server.request.Overload;
+import io.grove.server.session.SessionOutbox;
 import io.grove.server.sim.SimTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,10 +57,58 @@ class BufferBudgetTest {
         time.advance(1);
         BufferBudget.Holder waiting = open("waiting");
 
-        assertThat(waiting.take(8 * MB)).isFalse();
+        assertThat(waiting.take(8 * MB)).isTrue();
 
         assertThat(disconnected).containsExactly("trickling");
-        assertThat(waiting.take(8 * MB)).isTrue();
+    }
+
+    @Test
+    void onlyAClientThatHasStoppedInATransferGivesWayQuickly() {
+        BufferBudget.Holder slow = transferring("slow", 12 * MB);
+        open("waiting for the member").force(10 * MB);
+        transferring("frozen", 6 * MB);
+        BufferBudget.Holder healthy = open("healthy");
+        time.advance(SessionOutbox.STALL_MS - 100);
+        slow.progressed();
+        assertThat(healthy.take(4 * MB)).isFalse();
+        time.advance(100);
+
+        assertThat(healthy.take(4 * MB)).isTrue();
+
+        assertThat(disconnected).containsExactly("frozen");
+    }
+
+    @Test
+    void aFrozenClientIsEvictedBeforeALargerHolder() {
+        transferring("frozen", 15 * MB);
+        time.advance(SessionOutbox.STALL_MS);
+
+        assertThat(open("healthy").force(20 * MB)).isTrue();
+
+        assertThat(disconnected).containsExactly("frozen");
+    }
+
+    @Test
+    void noMoreFrozenClientsAreEvictedThanNecessary() {
+        for (int i = 0; i < 24; i++) {
+            transferring("frozen", MB);
+        }
+        assertThat(pool.makeRoom(2 * MB)).isFalse();
+        time.advance(2 * TIMEOUT_MS);
+        assertThat(open("small").take(MB)).isTrue();
+        assertThat(open("too large").take(20 * MB)).isFalse();
+        assertThat(disconnected).isEmpty();
+
+        assertThat(pool.makeRoom(2 * MB)).isTrue();
+
+        assertThat(disconnected).hasSize(3);
+    }
+
+    private BufferBudget.Holder transferring(String name, long bytes) {
+        BufferBudget.Holder holder = open(name);
+        holder.force(bytes);
+        holder.awaitClient();
+        return holder;
     }
 
     private BufferBudget.Holder open(String name) {

@@ -29,6 +29,7 @@ import io.grove.server.time.ThreadScheduler;
 import io.grove.server.write.PeerInbox;
 import io.grove.server.write.ReadIndexRequest;
 import io.grove.server.write.ReadIndexResponse;
+import io.grove.server.write.WritePause;
 import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
 import java.io.IOException;
@@ -86,6 +87,15 @@ class PeerStreamTest {
 
         await().atMost(TestEnsemble.LONG).until(() -> leaderInbox.commands.size() == sent.size());
         assertThat(leaderInbox.commands).isEqualTo(sent);
+    }
+
+    @Test
+    void aPauseReachesTheLeader() {
+        WritePause pause = new WritePause(new SessionId(3), 120);
+
+        assertThat(forwarder.sendPause(LEADER, pause)).isTrue();
+
+        await().atMost(TestEnsemble.LONG).until(() -> leaderInbox.pauses.contains(pause));
     }
 
     @Test
@@ -227,6 +237,7 @@ class PeerStreamTest {
         final List<CommandEnvelope> commands = java.util.Collections.synchronizedList(new ArrayList<>());
         private final List<ReadIndexRequest> requests = new CopyOnWriteArrayList<>();
         private final List<ReadIndexResponse> points = new CopyOnWriteArrayList<>();
+        private final List<WritePause> pauses = new CopyOnWriteArrayList<>();
         private final AtomicInteger losses = new AtomicInteger();
         final List<Confirmation> responses = new CopyOnWriteArrayList<>();
         private volatile boolean isRejecting;
@@ -242,6 +253,11 @@ class PeerStreamTest {
 
         @Override
         public void activityReceived(Collection<SessionId> sessions) {}
+
+        @Override
+        public void pauseReceived(WritePause pause) {
+            pauses.add(pause);
+        }
 
         @Override
         public void readIndexRequestReceived(ReadIndexRequest request, Consumer<ReadIndexResponse> response) {

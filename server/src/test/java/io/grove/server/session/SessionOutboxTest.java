@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class SessionOutboxTest {
     private final SimTime time = new SimTime();
     private int drains;
-    private final OutboxBudget budget = new OutboxBudget(20_000);
+    private final OutboxBudget budget = new OutboxBudget(20_000, time);
     private final SessionOutbox outbox = new SessionOutbox(new OutboxLimits(3, 10_000), budget, time, () -> drains++);
 
     @Test
@@ -72,22 +72,6 @@ class SessionOutboxTest {
 
         assertThat(outbox.poll()).isInstanceOf(OutboundFrame.Ended.class);
         assertThat(outbox.bytes()).isZero();
-    }
-
-    @Test
-    void fullestOutboxClosesFirstWhenTheSharedBudgetIsExceeded() {
-        SessionOutbox second = another();
-        SessionOutbox newcomer = another();
-        outbox.offer(large(7_000));
-        second.offer(large(7_000));
-        another().offer(large(4_000));
-
-        newcomer.offer(large(1_000));
-        outbox.offer(large(200));
-
-        assertThat(newcomer.isEnded()).isFalse();
-        assertThat(outbox.isEnded()).isTrue();
-        assertThat(second.isEnded()).isFalse();
     }
 
     @Test

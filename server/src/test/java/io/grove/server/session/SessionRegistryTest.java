@@ -9,6 +9,7 @@ import io.grove.machine.Applied;
 import io.grove.machine.CoordinationMachine;
 import io.grove.machine.MachineState;
 import io.grove.server.request.ClientKind;
+import io.grove.server.sim.SimTime;
 import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
 import org.junit.jupiter.api.Test;
@@ -68,8 +69,8 @@ class SessionRegistryTest {
 
     private SessionConnection attached(long epoch) {
         assertThat(state.sessions().find(CLIENT).attachEpoch()).isEqualTo(epoch);
-        SessionOutbox outbox =
-                new SessionOutbox(new OutboxLimits(10, 10_000), new OutboxBudget(100_000), Runnable::run, () -> {});
+        SessionOutbox outbox = new SessionOutbox(
+                new OutboxLimits(10, 10_000), new OutboxBudget(100_000, new SimTime()), Runnable::run, () -> {});
         SessionConnection connection = new SessionConnection(
                 new Result.SessionAttached(CLIENT, epoch, 10_000, 0),
                 state::zxid,

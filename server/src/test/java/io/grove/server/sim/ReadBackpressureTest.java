@@ -29,10 +29,8 @@ class ReadBackpressureTest {
     private static final Request READ =
             new Request.Read(new Query.Get(ZnodePath.ROOT), new ReadOptions(Consistency.SESSION, 0));
 
-    private final SimMember member = new SimMember(new TestConfig()
-            .with(Settings.OUTBOXES_BYTES_MAX, 32 << 20)
-            .with(Settings.REQUEST_TIMEOUT, 3_000L)
-            .build());
+    private final SimMember member = new SimMember(
+            new TestConfig().with(Settings.OUTBOXES_BYTES_MAX, 32 << 20).build());
     private final ClientKind kind;
     private final PlainStream client;
 
@@ -110,18 +108,6 @@ class ReadBackpressureTest {
         }
 
         assertThat(client.replies()).hasSize(10).allMatch(reply -> length(reply) == LARGE);
-    }
-
-    @Test
-    void onlyAGrpcClientThatStopsReadingLosesItsStream() {
-        client.submit(write(LARGE));
-        submitReads(client, READ);
-
-        member.time().advance(2_500);
-        assertThat(client.stream().outbox().isEnded()).isFalse();
-        member.time().advance(1_000);
-
-        assertThat(client.stream().outbox().isEnded()).isEqualTo(kind == ClientKind.GROVE);
     }
 
     private static void submitReads(PlainStream to, Request read) {

@@ -10,6 +10,7 @@ import io.grove.server.write.PeerLink;
 import io.grove.server.write.ReadIndexRequest;
 import io.grove.server.write.ReadIndexResponse;
 import io.grove.server.write.UnverifiedHeartbeat;
+import io.grove.server.write.WritePause;
 import io.grove.tree.SessionId;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -208,6 +209,11 @@ final class SimPeers {
         @Override
         public boolean sendUnverified(MemberId leader, UnverifiedHeartbeat heartbeat) {
             return sendHeartbeats(leader, to -> to.unverifiedReceived(heartbeat));
+        }
+
+        @Override
+        public boolean sendPause(MemberId leader, WritePause pause) {
+            return sendHeartbeats(leader, to -> to.pauseReceived(pause));
         }
 
         private boolean sendHeartbeats(MemberId leader, Consumer<PeerInbox> arrival) {

@@ -57,8 +57,8 @@ public final class TestSink implements WatchSink {
     }
 
     @Override
-    public void deliver(long zxid, List<WatchEvent> events) {
-        delivered.addAll(events);
+    public void deliver(EventBatch batch) {
+        delivered.addAll(batch.events());
     }
 
     /** The caller's access rights under an empty policy. */

@@ -69,17 +69,51 @@ class UnnumberedWatchesTest {
 
     @Test
     void aWriteWithTooManyEventsEndsTheStreamsInsteadOfFillingTheHeap() {
-        int paths = 20;
-        watchAll(10, paths);
-        List<Change> changes = IntStream.range(0, paths)
-                .<Change>mapToObj(i -> new Change.DataChanged(path(i), Acl.OPEN))
-                .toList();
+        watchAll(10, 20);
 
-        Map<WatchSink, List<WatchEvent>> events = new WatchMatcher(table, 100).match(MachineState.EMPTY, changes);
+        Map<WatchSink, List<WatchEvent>> events = new WatchMatcher(table, 19).match(MachineState.EMPTY, changes(20));
 
         assertThat(events.values())
                 .isNotEmpty()
                 .allMatch(ofSink -> ofSink.size() == 1 && ofSink.get(0).type() == WatchEventType.RESYNC);
+    }
+
+    @Test
+    void theEventsOfSinksWithTheSameWatchesCountOnce() {
+        watchAll(10, 20);
+
+        Map<WatchSink, List<WatchEvent>> events = new WatchMatcher(table, 20).match(MachineState.EMPTY, changes(20));
+
+        assertThat(events.values()).hasSize(10).allMatch(ofSink -> ofSink.size() == 20);
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {0.1, 0.5, 0.98})
+    void sinksWithOverlappingWatchesGetExactlyTheirOwnEvents(double density) {
+        Random random = new Random(1);
+        Map<WatchSink, List<ZnodePath>> watched = new LinkedHashMap<>();
+        for (int i = 0; i < 50; i++) {
+            TestSink sink = TestSink.withoutIds();
+            watched.put(
+                    sink,
+                    IntStream.range(0, 30)
+                            .filter(unused -> random.nextDouble() < density)
+                            .mapToObj(UnnumberedWatchesTest::path)
+                            .toList());
+            watched.get(sink).forEach(path -> table.add(sink, new Watch(1, path, WatchMode.ONE_SHOT_DATA)));
+        }
+
+        Map<WatchSink, List<WatchEvent>> events = new WatchMatcher(table).match(MachineState.EMPTY, changes(30));
+
+        watched.forEach((sink, paths) -> assertThat(events.getOrDefault(sink, List.of()))
+                .map(WatchEvent::path)
+                .isEqualTo(paths));
+    }
+
+    private static List<Change> changes(int paths) {
+        return IntStream.range(0, paths)
+                .<Change>mapToObj(i -> new Change.DataChanged(path(i), Acl.OPEN))
+                .toList();
     }
 
     @Test

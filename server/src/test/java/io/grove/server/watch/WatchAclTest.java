@@ -300,7 +300,7 @@ class WatchAclTest {
         WatchFilter deletions = new WatchFilter(Set.of(WatchEventType.NODE_DELETED), OptionalInt.empty(), false, false);
         watch(1, "/secret", mode, deletions);
 
-        matcher.resyncAll(9).forEach((to, events) -> to.deliver(9, events));
+        EventBatch.deliver(9, matcher.resyncAll(9));
         history.reset(9);
 
         assertThat(sink.texts()).containsExactly("RE /secret [1]");
@@ -335,7 +335,7 @@ class WatchAclTest {
         history.record(state.zxid(), changes);
         deleted.record(state.zxid(), changes);
         Map<WatchSink, List<WatchEvent>> events = matcher.match(state, changes);
-        events.forEach((to, ofSink) -> to.deliver(state.zxid(), ofSink));
+        EventBatch.deliver(state.zxid(), events);
     }
 
     private @Nullable KeptState view(long zxid) {

@@ -194,7 +194,7 @@ class WatchMatrixTest {
         watch(1, "/p", WatchMode.PERSISTENT);
         watch(2, "/p", WatchMode.ONE_SHOT_DATA);
 
-        matcher.resyncAll(ZXID).forEach((to, events) -> to.deliver(ZXID, events));
+        EventBatch.deliver(ZXID, matcher.resyncAll(ZXID));
 
         assertThat(sink.texts()).containsExactly("RE /p [1]", "RE /p [2]");
         assertThat(table.has(sink, new WatchSelection.ById(1))).isTrue();
@@ -260,7 +260,7 @@ class WatchMatrixTest {
     }
 
     private void apply(List<Change> changes) {
-        matcher.match(AFTER, changes).forEach((to, events) -> to.deliver(ZXID, events));
+        EventBatch.deliver(ZXID, matcher.match(AFTER, changes));
     }
 
     static List<Change> changes(String text) {

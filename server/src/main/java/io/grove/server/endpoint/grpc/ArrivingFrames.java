@@ -111,6 +111,7 @@ final class ArrivingFrames extends Http2FrameListenerDecorator {
         }
         if (holders == null) {
             holders = new Holders(buffers.requestsOf(channel), buffers.responsesOf(channel));
+            holders.responses().awaitClient(); // Only messages that gRPC is already sending count against it.
         }
         if (!calls.containsKey(id)) {
             CallMemory call = new CallMemory(buffers, holders.requests(), holders.responses(), channel.eventLoop());

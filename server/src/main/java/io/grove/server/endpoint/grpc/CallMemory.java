@@ -42,6 +42,7 @@ final class CallMemory {
     private long callBytes = CALL_BYTES;
     private long messageBytes;
     private long frames;
+    private boolean isIncomplete;
     private boolean isRejected;
     private boolean isEnded;
 
@@ -99,6 +100,7 @@ final class CallMemory {
             }
             long more = announcedIn(data, messageBytesMax);
             boolean waits = messageBytes > 0 || bodyMissing > 0 || prefixRead > 0;
+            setIncomplete(bodyMissing > 0);
             if (more < 0) {
                 rejection = Rejection.tooLarge("the message", Integer.toUnsignedLong(announced), messageBytesMax);
             } else if ((more == 0 || requests.take(more)) && reserveFrame(more, waits)) {
@@ -110,6 +112,15 @@ final class CallMemory {
         }
         reject.accept(rejection);
         return Arrival.DROPPED;
+    }
+
+    private void setIncomplete(boolean isNowIncomplete) {
+        if (isNowIncomplete && !isIncomplete) {
+            requests.awaitClient();
+        } else if (isIncomplete && !isNowIncomplete) {
+            requests.stopAwaitingClient();
+        }
+        isIncomplete = isNowIncomplete;
     }
 
     private boolean reserveFrame(long taken, boolean waits) {
@@ -168,6 +179,7 @@ final class CallMemory {
     }
 
     private void release() {
+        setIncomplete(false);
         requests.release(callBytes + messageBytes + frames * FRAME_BYTES);
         isEnded = true;
         callBytes = 0;

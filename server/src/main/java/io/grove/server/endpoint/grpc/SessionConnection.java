@@ -54,7 +54,7 @@ final class SessionConnection implements StreamObserver<ConnectRequest> {
         stream = services.core()
                 .pipeline()
                 .connect(Callers.current(), Runnable::run, serial::request, SessionDrain::encode);
-        drain.connectTo(stream);
+        drain.connectTo(stream, serial::request);
         serial.follow(services.core()::state, stream.outbox());
         if (Callers.proof().expiresAtMs() != Proof.NEVER) {
             stream.expireWith(Callers.proof());

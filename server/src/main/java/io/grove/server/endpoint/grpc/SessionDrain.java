@@ -50,6 +50,7 @@ final class SessionDrain {
     private final ServerCallStreamObserver<ConnectResponse> call;
     private final StreamTimes times;
     private volatile @Nullable SessionStream stream;
+    private Runnable drainAgain = () -> {};
     private Items.Builder items = Items.newBuilder();
     private int itemsBytes;
     private boolean isEnded;
@@ -67,8 +68,9 @@ final class SessionDrain {
         this.times = times;
     }
 
-    /** Must be called before the client's first frame. */
-    void connectTo(SessionStream source) {
+    /** Must be called before the client's first frame. {@code again} requests another run of {@link #drain}. */
+    void connectTo(SessionStream source, Runnable again) {
+        drainAgain = again;
         stream = source;
     }
 
@@ -118,14 +120,27 @@ final class SessionDrain {
     }
 
     private void drain(SessionStream source) {
+        boolean hasSent = false;
         while (!isEnded && (call.isReady() || source.outbox().isAtEnd())) {
             OutboundFrame frame = source.outbox().poll();
             if (frame == null) {
                 break;
             }
             send(frame, source);
+            hasSent = true;
         }
         flush();
+        if (isEnded || call.isReady()) {
+            return;
+        }
+        source.outbox().releaseTaken(); // LimitedCall now accounts for the unsent message.
+        if (hasSent) {
+            // gRPC writes to the socket in a later task of this thread. Only after that task does a call that is not
+            // ready wait for its client.
+            drainAgain.run();
+        } else {
+            source.outbox().transportFull();
+        }
     }
 
     private void send(OutboundFrame frame, SessionStream source) {

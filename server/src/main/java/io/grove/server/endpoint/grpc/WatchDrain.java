@@ -10,6 +10,7 @@ import io.grove.server.pipeline.WatchStream;
 import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply.Rejection;
 import io.grove.server.session.OutboundFrame;
+import io.grove.server.session.SessionOutbox;
 import io.grove.server.time.ScheduledTask;
 import io.grove.server.watch.WatchEvent;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -32,6 +33,11 @@ final class WatchDrain {
     private @Nullable WatchStream stream;
     private @Nullable ScheduledTask marks;
     private boolean isStopped;
+
+    /** The frame whose events are being sent, one message each, and how many of them are sent. */
+    private OutboundFrame.@Nullable Events sending;
+
+    private int sent;
 
     WatchDrain(Headers headers, ServerMeters meters, ServerCallStreamObserver<WatchResponse> call, Runnable onStop) {
         this.headers = headers;
@@ -91,14 +97,24 @@ final class WatchDrain {
     }
 
     private void sendAll() {
-        WatchStream source = current();
-        while (source != null && (call.isReady() || source.outbox().isAtEnd())) {
-            OutboundFrame frame = source.outbox().poll();
+        for (WatchStream source = current(); source != null; source = current()) {
+            SessionOutbox outbox = source.outbox();
+            boolean isReady = call.isReady();
+            if (!isReady && !outbox.isAtEnd()) {
+                outbox.transportFull();
+                return;
+            }
+            // A client that is not reading needs only the error, since it resumes from the last event that it got.
+            if (sending != null && (isReady || outbox.last() instanceof OutboundFrame.Closed)) {
+                outbox.transportProgressed();
+                sendNextEvent(sending);
+                continue;
+            }
+            OutboundFrame frame = outbox.poll();
             if (frame == null) {
                 return;
             }
             send(frame);
-            source = current();
         }
     }
 
@@ -112,7 +128,8 @@ final class WatchDrain {
                     .setHeader(headers.at(progress.zxid()))
                     .build());
         } else if (frame instanceof OutboundFrame.Events events) {
-            sendEvents(events);
+            sending = events.events().isEmpty() ? null : events;
+            sent = 0;
         } else if (frame instanceof OutboundFrame.Closed) {
             stop();
             call.onCompleted();
@@ -128,14 +145,13 @@ final class WatchDrain {
      * a next event. So a client that resumes in the middle of a command gets the whole command again, and one that
      * resumes in the middle of its missed events gets the rest of them.
      */
-    private void sendEvents(OutboundFrame.Events events) {
+    private void sendNextEvent(OutboundFrame.Events events) {
         List<WatchEvent> all = events.events();
-        for (int i = 0; i < all.size(); i++) {
-            WatchEvent event = all.get(i);
-            long delivered = i + 1 < all.size() ? all.get(i + 1).zxid() - 1 : events.zxid();
-            call.onNext(WatchMapping.toResponse(event)
-                    .setHeader(headers.at(delivered))
-                    .build());
-        }
+        WatchEvent event = all.get(sent++);
+        boolean isLast = sent == all.size();
+        sending = isLast ? null : events;
+        long delivered = isLast ? events.zxid() : all.get(sent).zxid() - 1;
+        call.onNext(
+                WatchMapping.toResponse(event).setHeader(headers.at(delivered)).build());
     }
 }

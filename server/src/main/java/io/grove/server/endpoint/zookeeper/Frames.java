@@ -76,6 +76,9 @@ final class Frames {
             bytes.discardSomeReadBytes();
             return null;
         }
+        if (reserved > 0) {
+            memory.stopAwaitingClient();
+        }
         held += reserved;
         reserved = 0;
         bytes.skipBytes(Integer.BYTES);
@@ -100,7 +103,10 @@ final class Frames {
                 opCode == OpCode.MULTI || opCode == OpCode.MULTI_READ || (opCode != null && opCode.restoresWatches());
         long needed = isList ? Math.max(length, Math.min(LIST_BYTES_MAX, (long) LIST_FACTOR * length)) : length;
         isWaitingForMemory = !memory.take(needed);
-        reserved = isWaitingForMemory ? 0 : needed;
+        if (!isWaitingForMemory) {
+            reserved = needed;
+            memory.awaitClient();
+        }
         return !isWaitingForMemory;
     }
 

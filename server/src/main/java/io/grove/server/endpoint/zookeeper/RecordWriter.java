@@ -36,6 +36,7 @@ final class RecordWriter {
         this.memory = memory;
         this.channel = channel;
         this.traffic = traffic;
+        memory.awaitClient(); // Only frames that are already written count against it.
     }
 
     /** The client's address, for display. */

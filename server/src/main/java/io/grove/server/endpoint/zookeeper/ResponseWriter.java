@@ -97,6 +97,7 @@ final class ResponseWriter {
         }
         while (!isEnded() && writer.isReady()) {
             if (events.hasNext()) {
+                stream.outbox().transportProgressed();
                 sendEvents();
                 continue;
             }
@@ -110,6 +111,9 @@ final class ResponseWriter {
             stream.outbox().releaseTaken(); // RecordWriter now accounts for the large unsent frames.
         }
         writer.flush();
+        if (!writer.isReady()) {
+            stream.outbox().transportFull();
+        }
     }
 
     private void send(OutboundFrame frame) {

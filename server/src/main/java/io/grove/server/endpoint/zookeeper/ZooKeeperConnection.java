@@ -216,7 +216,8 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
                 && !isAwaitingSession()
                 && responses.isReady()
                 && requests.hasCapacity()
-                && stream.outbox().bytes() < UNSENT_BYTES_MAX;
+                && stream.outbox().bytes() < UNSENT_BYTES_MAX
+                && !stream.outbox().hasWaitingRead();
     }
 
     private boolean isAwaitingSession() {

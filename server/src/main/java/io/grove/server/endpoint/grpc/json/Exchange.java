@@ -65,9 +65,20 @@ final class Exchange implements HttpExchange {
     private static final class Reservation {
         private final BufferBudget.Holder holder;
         private long held;
+        private boolean awaitsClient;
 
         Reservation(BufferBudget.Holder holder) {
             this.holder = holder;
+        }
+
+        /** Records whether the member waits for the client to send or read these bytes. */
+        void setAwaitsClient(boolean isAwaited) {
+            if (isAwaited && !awaitsClient) {
+                holder.awaitClient();
+            } else if (awaitsClient && !isAwaited) {
+                holder.stopAwaitingClient();
+            }
+            awaitsClient = isAwaited;
         }
 
         /** Grows the reservation to at least this size; returns false if that does not fit. */
@@ -135,6 +146,7 @@ final class Exchange implements HttpExchange {
             respond(calls.overloaded(request, calls.limits().buffers().requests()));
             return;
         }
+        bodyBytes.setAwaitsClient(true);
         bodyTimeout = new BodyTimeout(loop, calls.limits().bodyMs(), () -> respond(calls.late(request)));
         if (deadline != null) {
             callLimit = deadline.runOnExpiration(() -> respond(calls.timeIsOver(request)), loop);
@@ -165,6 +177,7 @@ final class Exchange implements HttpExchange {
             return;
         }
         Objects.requireNonNull(bodyTimeout).cancel();
+        bodyBytes.setAwaitsClient(false);
         ByteString request = body.toByteString();
         body.reset();
         JsonCall<?, ?> begun = Objects.requireNonNull(call);
@@ -252,6 +265,7 @@ final class Exchange implements HttpExchange {
         if (!hasResponded) {
             endCall();
             responseBytes.set(response.body().size());
+            responseBytes.setAwaitsClient(true);
             receiver.accept(response);
         }
     }
@@ -260,6 +274,7 @@ final class Exchange implements HttpExchange {
     public void end() {
         endCall();
         responseBytes.set(0);
+        responseBytes.setAwaitsClient(false);
     }
 
     private void endCall() {
@@ -267,6 +282,7 @@ final class Exchange implements HttpExchange {
         work = null;
         body.reset();
         bodyBytes.set(0);
+        bodyBytes.setAwaitsClient(false);
         if (bodyTimeout != null) {
             bodyTimeout.cancel();
         }

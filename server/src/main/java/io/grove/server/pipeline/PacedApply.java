@@ -1,0 +1,34 @@
+package io.grove.server.pipeline;
+
+import io.grove.machine.Applied;
+import io.grove.machine.MachineState;
+import io.grove.replication.AppliedListener;
+import io.grove.server.session.Backlogs;
+import java.util.List;
+
+/**
+ * Keeps the apply thread from producing events faster than this member's own threads can send them. Commands that are
+ * already in the log cannot be held back at their writer, and with thousands of watchers their events would not fit in
+ * the heap. The thread never waits for a client.
+ */
+record PacedApply(AppliedListener state, Backlogs backlogs) implements AppliedListener {
+    /** The wait ends after this time even if a sending thread is stuck or has stopped. */
+    private static final long WAIT_MS_MAX = 1_000;
+
+    @Override
+    public void applied(List<Applied> commands) {
+        for (Applied command : commands) {
+            try {
+                backlogs.awaitDrained(WAIT_MS_MAX);
+            } catch (InterruptedException stopping) {
+                Thread.currentThread().interrupt();
+            }
+            state.applied(List.of(command));
+        }
+    }
+
+    @Override
+    public void restored(MachineState restored) {
+        state.restored(restored);
+    }
+}
