@@ -1,5 +1,6 @@
 package io.grove.server.pipeline;
 
+import io.grove.server.request.ClientKind;
 import io.grove.server.request.Overload;
 import io.grove.server.request.Reply;
 import io.grove.server.shares.Owner;
@@ -10,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the requests that wait at this member, by number and by bytes, and shares the capacity by the rule of
- * {@link Usage}. A share belongs to one session stream, or to one owner's unary requests.
+ * {@link Usage}. A share belongs to one session stream, or to one owner's unary requests. Clients whose
+ * requests can wait in their connection leave a quarter of the capacity to those whose requests would be rejected.
  *
  * <p>Thread-safe; no other lock is taken under its lock.
  */
@@ -34,13 +36,13 @@ final class AdmissionController {
     }
 
     /** Creates the share that counts one stream's requests in flight. */
-    Share share(Owner owner) {
-        return new Share(owner);
+    Share share(Owner owner, ClientKind kind) {
+        return new Share(owner, !kind.repeatsRequests());
     }
 
     /** Admits a unary request, see {@link Share#admit}. */
     synchronized Reply.@Nullable Rejection admit(Owner owner, long requestBytes) {
-        Share share = unaryShares.getOrDefault(owner, new Share(owner));
+        Share share = unaryShares.getOrDefault(owner, new Share(owner, false));
         Reply.Rejection rejection = share.admit(requestBytes);
         if (rejection == null) {
             unaryShares.put(owner, share);
@@ -70,13 +72,15 @@ final class AdmissionController {
 
     /** The requests that one client has in flight. Thread-safe. */
     final class Share {
+        private final boolean canWait;
         private Owner owner;
         private int requests;
         private long bytes;
         private boolean isStalled;
 
-        private Share(Owner owner) {
+        private Share(Owner owner, boolean canWait) {
             this.owner = owner;
+            this.canWait = canWait;
         }
 
         /**
@@ -86,8 +90,8 @@ final class AdmissionController {
          */
         Reply.@Nullable Rejection admit(long requestBytes) {
             synchronized (AdmissionController.this) {
-                long freeRequests = requestsMax - allRequests.total();
-                long freeBytes = bytesMax - allBytes.total();
+                long freeRequests = free(requestsMax, allRequests.total(), requests);
+                long freeBytes = free(bytesMax, allBytes.total(), bytes);
                 if (!allRequests.allows(owner, requests, 1, freeRequests)) {
                     return rejection(Overload.REQUESTS, requests, freeRequests, requestsMax);
                 }
@@ -97,6 +101,11 @@ final class AdmissionController {
                 add(1, requestBytes);
                 return null;
             }
+        }
+
+        /** If this client can wait, what others hold counts four thirds, so a client that is alone loses nothing. */
+        private long free(long max, long total, long own) {
+            return Math.max(0, max - total - (canWait ? (total - own) / 3 : 0));
         }
 
         private Reply.Rejection rejection(Overload limit, long own, long free, long max) {

@@ -214,7 +214,7 @@ public final class RequestPipeline {
             Caller caller, ClientKind kind, Executor executor, Runnable drain, ResponseEncoder encoder) {
         Owner owner = Owner.of(caller, new Object());
         SessionOutbox outbox = new SessionOutbox(outboxLimits(kind), outboxes, executor, drain, encoder);
-        AdmissionController.Share share = admission.share(owner);
+        AdmissionController.Share share = admission.share(owner, kind);
         return new SessionStream(
                 state,
                 sessions,

@@ -2,6 +2,7 @@ package io.grove.server.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.server.request.ClientKind;
 import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply;
 import io.grove.server.shares.Owner;
@@ -32,6 +33,16 @@ class AdmissionControllerTest {
 
         assertThat(admission.requests()).isEqualTo(90);
         assertThat(fill(share(), 1)).isEqualTo(5);
+    }
+
+    @Test
+    void aFloodOfClientsThatCanWaitLeavesCapacityForOneThatCannot() {
+        assertThat(fill(admission.share(owner("10.0.2.0"), ClientKind.ZOOKEEPER), 1)).isEqualTo(REQUESTS_MAX / 2);
+        for (int i = 1; i < 200; i++) {
+            fill(admission.share(owner("10.0.2." + i), ClientKind.ZOOKEEPER), 1);
+        }
+
+        assertThat(fill(share(), 1)).isGreaterThanOrEqualTo(REQUESTS_MAX / 8);
     }
 
     @Test
@@ -94,7 +105,7 @@ class AdmissionControllerTest {
     @Test
     void thousandStreamsFromOneAddressLeaveCapacityForAnotherAddress() {
         for (int stream = 0; stream < 1_000; stream++) {
-            fill(admission.share(new Owner("10.0.0.1", "", stream)), 1);
+            fill(admission.share(new Owner("10.0.0.1", "", stream), ClientKind.GROVE), 1);
         }
 
         assertThat(fill(share(), 1)).isPositive();
@@ -102,7 +113,7 @@ class AdmissionControllerTest {
 
     /** Returns the share of a new client with a unique address. */
     private AdmissionController.Share share() {
-        return admission.share(owner("10.0.1." + ++clients));
+        return admission.share(owner("10.0.1." + ++clients), ClientKind.GROVE);
     }
 
     private static Owner owner(String address) {
