@@ -42,6 +42,13 @@ public final class ZooKeeperSettings {
             "Lets a member without a leader serve [reads](zookeeper-migration.md#without-a-leader) to clients"
                     + " that allow read-only mode."));
 
+    public static final Setting<Boolean> WATCH_REPLAY = ROWS.add(ValueForms.yesOrNo(
+            "zookeeper.watch.replay",
+            "true",
+            "After a reconnect, sends persistent and recursive watches an event for each znode that"
+                    + " [has changed](../develop/watches.md#zookeeper-clients)."
+                    + " `false`: sends none, as in ZooKeeper."));
+
     public static final Setting<Boolean> AFTER_MOVE = ROWS.add(ValueForms.yesOrNo(
             "zookeeper.ports.after.move",
             "false",

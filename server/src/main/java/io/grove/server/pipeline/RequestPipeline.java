@@ -233,7 +233,7 @@ public final class RequestPipeline {
             Consumer<Reply.Rejection> end) {
         StreamWatches watches = new StreamWatches(
                 state,
-                reads.costly(),
+                new StreamReplay(state, reads.costly(), config, connection),
                 watchStreams.watchLimits(),
                 sessions.failedRestores(),
                 ports.ticker(),
@@ -248,7 +248,8 @@ public final class RequestPipeline {
         StreamReads ownReads =
                 new StreamReads(state, reads, ports.scheduler(), connection, share, order, watches, backpressure);
         StreamIdentity identity = new StreamIdentity(state, credentials, connection, ownWrites::endAfterWrites);
-        return new StreamRequests(state, connection, order, ownWrites, ownReads, watches, identity, reports);
+        StreamRestore restore = new StreamRestore(state, ports.scheduler(), config, order, watches);
+        return new StreamRequests(state, connection, order, ownWrites, ownReads, restore, identity, reports);
     }
 
     /**

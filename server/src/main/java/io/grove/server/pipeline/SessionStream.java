@@ -277,6 +277,14 @@ public final class SessionStream {
         }
     }
 
+    /** The endpoint has received a large request that restores watches, and will submit it once it is decoded. */
+    public void expectRestore() {
+        StreamRequests attached = requests;
+        if (attached != null) {
+            attached.restore().expectRequest();
+        }
+    }
+
     /** Whether the client may read the member list, according to the config znode's ACL. Needs no lock. */
     public boolean mayReadMembers() {
         StreamRequests attached = requests;

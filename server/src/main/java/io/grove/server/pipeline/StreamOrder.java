@@ -73,6 +73,12 @@ final class StreamOrder {
         connection.reply(xid, reply);
     }
 
+    /** Makes all later requests wait until the returned task has run, which needs the state lock. */
+    Runnable pause() {
+        SessionLane.ReadStep pause = lane.waitingRead(root -> {}, null);
+        return () -> lane.ready(pause, state.current());
+    }
+
     /** Responds after all earlier requests. */
     void respond(Admitted request, ReadOptions options, Function<MachineState, ServerResponse> responseAt) {
         run(

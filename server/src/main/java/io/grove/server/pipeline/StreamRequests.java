@@ -29,6 +29,7 @@ final class StreamRequests {
     private final StreamWrites writes;
     private final StreamReads reads;
     private final StreamWatches watches;
+    private final StreamRestore restore;
     private final StreamIdentity identity;
     private final StreamTenant tenant;
     private final GrantReports reports;
@@ -53,7 +54,7 @@ final class StreamRequests {
             StreamOrder order,
             StreamWrites writes,
             StreamReads reads,
-            StreamWatches watches,
+            StreamRestore restore,
             StreamIdentity identity,
             GrantReports reports) {
         this.tenant = writes.tenant();
@@ -64,7 +65,8 @@ final class StreamRequests {
         this.order = order;
         this.writes = writes;
         this.reads = reads;
-        this.watches = watches;
+        this.watches = restore.watches();
+        this.restore = restore;
         this.isResuming = connection.attachEpoch() > 1;
     }
 
@@ -79,6 +81,7 @@ final class StreamRequests {
             return null;
         }
         Request request = checked.request();
+        restore.arrived(request);
         Reply.Rejection unknown = identity.rejectionOfRequests();
         if (unknown != null && (identity.awaitsToken() || !(request instanceof Request.WhoAmI))) {
             state.locked(() -> writes.endAfterWrites(unknown));
@@ -173,8 +176,7 @@ final class StreamRequests {
             boolean isResumed = isResuming;
             order.respond(admitted, options, root -> watches.add(root, add, isResumed));
         } else if (request instanceof Request.RearmWatches rearm) {
-            ReadOptions options = new ReadOptions(Consistency.STALE, rearm.seenZxid());
-            order.respond(admitted, options, root -> watches.rearm(root, rearm));
+            restore.add(admitted, rearm);
         } else if (request instanceof Request.Elsewhere elsewhere) {
             order.await(admitted.xid(), admitted.bytes(), elsewhere.start().apply(connection.caller()));
         } else if (request instanceof Request.FindWatch find) {
@@ -203,6 +205,10 @@ final class StreamRequests {
         if (!connection.isReleased()) {
             identity.authenticated(xid, proof, isToken);
         }
+    }
+
+    StreamRestore restore() {
+        return restore;
     }
 
     StreamIdentity identity() {

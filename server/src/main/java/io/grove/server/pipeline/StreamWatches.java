@@ -7,7 +7,6 @@ import io.grove.machine.MachineState;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
 import io.grove.server.read.AimedRead;
-import io.grove.server.read.CostlyReads;
 import io.grove.server.read.ReadPath;
 import io.grove.server.request.Query;
 import io.grove.server.request.RejectionReason;
@@ -16,10 +15,8 @@ import io.grove.server.request.Request;
 import io.grove.server.request.ServerResponse;
 import io.grove.server.session.OutboundFrame;
 import io.grove.server.session.SessionConnection;
-import io.grove.server.session.SessionOutbox;
 import io.grove.server.state.LocalState;
 import io.grove.server.time.Ticker;
-import io.grove.server.watch.CatchUp;
 import io.grove.server.watch.QueueHead;
 import io.grove.server.watch.ReplayBudget;
 import io.grove.server.watch.Watch;
@@ -33,7 +30,6 @@ import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +52,7 @@ final class StreamWatches {
     private final Ticker ticker;
     private final long attachedNanos;
     private final int outboxBytesMax;
-    private final CostlyReads costlyReads;
+    private final StreamReplay replay;
     private @Nullable ReplayBudget budget;
     /**
      * Number of watches that this client was granted: its current ones, and one-shot watches that have fired. Clients
@@ -66,7 +62,7 @@ final class StreamWatches {
 
     StreamWatches(
             LocalState state,
-            CostlyReads costlyReads,
+            StreamReplay replay,
             WatchLimits watchLimits,
             FailedRestores failedRestores,
             Ticker ticker,
@@ -80,7 +76,7 @@ final class StreamWatches {
         this.attachedNanos = ticker.nanos();
         this.watchLimits = watchLimits;
         this.outboxBytesMax = config.get(Settings.OUTBOX_BYTES_MAX);
-        this.costlyReads = costlyReads;
+        this.replay = replay;
     }
 
     /** Serves a read from the current state, and registers its watch if it succeeds. */
@@ -206,6 +202,7 @@ final class StreamWatches {
         }
         Reply.Rejection rejection;
         if (add.fromZxid().isEmpty()) {
+            replay.watchAdded();
             rejection = register(add.watch());
         } else if (isResumed) {
             rejection = restore(() -> resume(add.watch(), add.fromZxid().getAsLong(), true));
@@ -216,12 +213,13 @@ final class StreamWatches {
     }
 
     /**
-     * Re-registers watches. Missed events are added to the outbox before the response. For one-shot watches they are
-     * derived from the znodes' state; for other watches from the history, or else from the state.
+     * Re-registers a ZooKeeper client's watches. Missed events are added to the outbox before the response. For
+     * one-shot watches they are derived from the znodes' state; for the others, see {@link StreamReplay}.
+     *
+     * @return null, or the rejection
      */
-    ServerResponse rearm(MachineState current, Request.RearmWatches rearm) {
-        Reply.Rejection rejection = restore(() -> rearmAll(current, rearm));
-        return ServerResponse.at(current.zxid(), rejection == null ? new Reply.WatchAdded() : rejection);
+    Reply.@Nullable Rejection rearm(MachineState current, Request.RearmWatches rearm) {
+        return restore(() -> rearmAll(current, rearm));
     }
 
     /** Runs a step that restores watches of an earlier stream; returns null, or the rejection. */
@@ -242,25 +240,26 @@ final class StreamWatches {
     }
 
     private Reply.@Nullable Rejection rearmAll(MachineState current, Request.RearmWatches rearm) {
-        List<WatchEvent> missed = new ArrayList<>();
-        List<Watch> forgotten = new ArrayList<>();
+        List<WatchEvent> fired = new ArrayList<>();
+        List<Watch> added = new ArrayList<>();
         Access access = current.accessOf(connection.caller());
         for (Watch asked : rearm.watches()) {
-            granted += isRegistered(asked) ? 0 : 1;
+            boolean isRegistered = isRegistered(asked);
+            granted += isRegistered ? 0 : 1;
             WatchEventType type = asked.mode().isOneShot() ? missedBy(asked, current, access, rearm.seenZxid()) : null;
             if (type != null) {
-                missed.add(new WatchEvent(UNKNOWN_ZXID, type, asked.path(), List.of(), null));
-                continue;
-            }
-            Reply.Rejection rejection = reregister(asked, rearm.seenZxid(), missed, forgotten);
-            if (rejection != null) {
-                return rejection;
+                fired.add(new WatchEvent(UNKNOWN_ZXID, type, asked.path(), List.of(), null));
+            } else if (!isRegistered) {
+                Reply.Rejection rejection = checkCapacity(asked, false);
+                if (rejection != null) {
+                    return rejection;
+                }
+                state.watches().add(connection, asked);
+                added.add(asked);
             }
         }
-        if (!missed.isEmpty()) {
-            connection.outbox().offer(new OutboundFrame.Events(current.zxid(), true, missed));
-        }
-        return forgotten.isEmpty() ? null : catchUp(current, forgotten, rearm.seenZxid());
+        replay.send(current, rearm.seenZxid(), added, fired, budget(), this::restoreFailed);
+        return null;
     }
 
     /**
@@ -275,62 +274,6 @@ final class StreamWatches {
         return oneShot.mode() == WatchMode.ONE_SHOT_CHILDREN
                 ? WatchEventType.NODE_CHILDREN_CHANGED
                 : WatchEventType.NODE_DATA_CHANGED;
-    }
-
-    private Reply.@Nullable Rejection reregister(
-            Watch watch, long seenZxid, List<WatchEvent> missed, List<Watch> forgotten) {
-        if (isRegistered(watch)) {
-            return null;
-        }
-        Reply.Rejection rejection = checkCapacity(watch, false);
-        if (rejection == null && watch.mode().isOneShot()) {
-            state.watches().add(connection, watch);
-        } else if (rejection == null) {
-            List<WatchEvent> events = missed(watch, seenZxid, REPLAYED_EVENTS_MAX);
-            if (events.stream().anyMatch(event -> event.type() == WatchEventType.RESYNC)) {
-                forgotten.add(watch);
-            } else {
-                missed.addAll(events);
-            }
-        }
-        return rejection;
-    }
-
-    /** Derives missed events from the state when the history no longer has them; returns null, or the rejection. */
-    private Reply.@Nullable Rejection catchUp(MachineState current, List<Watch> watches, long seenZxid) {
-        List<WatchEvent> missed = new ArrayList<>();
-        SessionOutbox outbox = connection.outbox();
-        AimedRead catchUpRead = new AimedRead(current, false, CatchUp.cost(current, watches), seen -> {
-            missed.addAll(CatchUp.events(seen, watches, connection.caller(), seenZxid, outbox.bytesMax()));
-            return new Reply.WatchAdded();
-        });
-        if (!costlyReads.isCostly(catchUpRead)) {
-            catchUpRead.response();
-            replay(missed);
-            return null;
-        }
-        Reply.Rejection rejection = costlyReads.check(connection.owner(), catchUpRead);
-        if (rejection == null) {
-            SessionOutbox.Slot slot = outbox.reserve(current.zxid());
-            Consumer<ServerResponse> send = response -> sendCatchUp(slot, response, missed);
-            costlyReads.submit(
-                    new CostlyReads.Requester(connection.owner(), () -> outbox.isWanted(slot), send), catchUpRead);
-        }
-        return rejection;
-    }
-
-    /** Puts the missed events, or the error, at their reserved position in the outbox. Needs no lock. */
-    private void sendCatchUp(SessionOutbox.Slot slot, ServerResponse response, List<WatchEvent> missed) {
-        SessionOutbox outbox = connection.outbox();
-        boolean wasEnded = outbox.isEnded();
-        outbox.fill(
-                slot,
-                response.reply() instanceof Reply.Rejection bug
-                        ? new OutboundFrame.Ended(bug)
-                        : new OutboundFrame.Events(response.zxid(), true, missed));
-        if (!wasEnded && outbox.isEnded()) {
-            restoreFailed();
-        }
     }
 
     /** Returns whether any of the selected watches exists. */

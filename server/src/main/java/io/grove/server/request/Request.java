@@ -125,8 +125,8 @@ public sealed interface Request {
 
     /**
      * Re-registers the previous stream's watches, on a stream where the member numbers watches. One-shot watches that
-     * have missed an event, as their znodes show, fire immediately, with zxid -1; the others first get the events that
-     * the history still has.
+     * have missed an event, as their znodes show, fire immediately, with zxid -1; the others get one event for each
+     * znode that has changed.
      *
      * @param seenZxid the client has seen all events up to this zxid
      * @param watches the watches; their ids are ignored

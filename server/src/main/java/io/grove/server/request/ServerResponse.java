@@ -8,8 +8,8 @@ import io.grove.tree.Caller;
  * @param writeZxid for an applied write the zxid at which it took effect, lower than {@code zxid} if the write was
  *     resent; 0 for all other requests
  * @param reply the reply
- * @param isHistorical whether the client requested a historical state: only then may the zxid be lower than in earlier
- *     responses
+ * @param isHistorical whether the zxid is that of the request, as for a read of a historical state: only then may it
+ *     be lower than in earlier responses
  */
 public record ServerResponse(long zxid, long writeZxid, Reply reply, boolean isHistorical) {
     /** The response to a write. */

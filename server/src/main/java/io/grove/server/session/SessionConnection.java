@@ -40,6 +40,8 @@ public final class SessionConnection implements WatchSink, Renewal {
     private final AtomicInteger heartbeats = new AtomicInteger();
     /** Guarded by the state lock. */
     private boolean isClosing;
+    /** Guarded by the state lock. */
+    private long deliveredZxid;
 
     /**
      * A connection that was just attached.
@@ -312,8 +314,14 @@ public final class SessionConnection implements WatchSink, Renewal {
         onEnd.run();
     }
 
+    /** The zxid of the last write whose events were delivered; 0 if there was none. Guarded by the state lock. */
+    public long deliveredZxid() {
+        return deliveredZxid;
+    }
+
     @Override
     public void deliver(EventBatch batch) {
+        deliveredZxid = batch.zxid();
         if (kind.takesEventsForHeartbeats()) {
             hasEventsInSilence = true;
         }

@@ -8,10 +8,11 @@ import io.grove.server.history.KeptState;
 import io.grove.server.watch.RecentChanges.IndexedChange;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -19,6 +20,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
+import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -164,10 +167,7 @@ public final class ChangeHistory {
         });
     }
 
-    /**
-     * The per-tenant histories that may have matching changes after a zxid; empty if one of them has already dropped
-     * changes after that zxid.
-     */
+    /** The per-tenant histories that may have matching changes after a zxid. */
     private List<RecentChanges> partsFor(Watch watch, long zxid) {
         RecentChanges own = partAt(watch.path());
         List<RecentChanges> parts = new ArrayList<>(List.of(own));
@@ -185,7 +185,18 @@ public final class ChangeHistory {
                 parts.add(tenant.getValue());
             }
         }
-        return parts.stream().anyMatch(part -> zxid < part.droppedZxid()) ? List.of() : parts;
+        return parts;
+    }
+
+    /** Whether these parts still have all their changes after a zxid. */
+    private static boolean reachBack(Collection<RecentChanges> parts, long zxid) {
+        return parts.stream().allMatch(part -> zxid >= part.droppedZxid());
+    }
+
+    private static long countAfter(Collection<RecentChanges> parts, long zxid, boolean onlyDeletions) {
+        return parts.stream()
+                .mapToLong(part -> part.countAfter(zxid, onlyDeletions))
+                .sum();
     }
 
     /** Number of changes. Needs no lock. */
@@ -205,16 +216,43 @@ public final class ChangeHistory {
 
     /** The cost of resuming a watch from a zxid: 0 if it is known to have missed nothing, or gets RESYNC. */
     long changesAfter(long zxid, Watch watch) {
-        return lastChanges.hasAfter(zxid, watch)
-                ? partsFor(watch, zxid).stream()
-                        .mapToLong(part -> part.countAfter(zxid))
-                        .sum()
-                : 0;
+        List<RecentChanges> parts = partsFor(watch, zxid);
+        return lastChanges.hasAfter(zxid, watch) && reachBack(parts, zxid) ? countAfter(parts, zxid, false) : 0;
+    }
+
+    /**
+     * The result of a search.
+     *
+     * @param changes the matching changes in order
+     * @param isComplete false if changes may be missing; the list then has only deletions
+     */
+    record Search(List<IndexedChange> changes, boolean isComplete) {}
+
+    /**
+     * Finds the changes after a zxid for several watches, in one pass. If the history is too short, or too long to
+     * read, it finds only the deletions that the history still has.
+     *
+     * @param mayRead whether this number of changes may be read
+     */
+    Search search(List<Watch> watches, long zxid, Predicate<Change> matches, LongPredicate mayRead) {
+        Set<RecentChanges> parts = new LinkedHashSet<>();
+        boolean isComplete = true;
+        for (Watch watch : watches) {
+            List<RecentChanges> ofWatch = partsFor(watch, zxid);
+            isComplete &= reachBack(ofWatch, zxid);
+            if (lastChanges.hasAfter(zxid, watch)) {
+                parts.addAll(ofWatch);
+            }
+        }
+        isComplete = isComplete && mayRead.test(countAfter(parts, zxid, false));
+        return isComplete || mayRead.test(countAfter(parts, zxid, true))
+                ? new Search(inOrder(parts, zxid, !isComplete, matches).toList(), isComplete)
+                : new Search(List.of(), false);
     }
 
     /**
      * The events that a watch has missed, in order; for a one-shot watch only the first. One RESYNC if they are unknown
-     * or too many; a client that does not support RESYNC then gets the last event of each znode.
+     * or too many.
      *
      * @param sink the stream that receives the watch's events
      * @param watch the watch, which is not in the table yet
@@ -225,14 +263,17 @@ public final class ChangeHistory {
      */
     public Replay replay(WatchSink sink, Watch watch, long fromZxid, long zxid, Access access, int eventsMax) {
         List<RecentChanges> parts = partsFor(watch, fromZxid);
-        if (parts.isEmpty()) {
+        if (!reachBack(parts, fromZxid)) {
             return resync(zxid, watch);
         }
         if (!lastChanges.hasAfter(fromZxid, watch)) {
             return new Replay(List.of(), false);
         }
         EventFrame missed = new EventFrame(sink, eventsMax);
-        for (Iterator<IndexedChange> changes = inOrder(parts, fromZxid, watch); changes.hasNext(); ) {
+        Iterator<IndexedChange> changes = inOrder(
+                        parts, fromZxid, false, change -> change.path().isWithin(watch.path()))
+                .iterator();
+        while (changes.hasNext()) {
             IndexedChange next = changes.next();
             long at = next.zxid();
             for (WatchableChange watchable : WatchableChange.of(next.change())) {
@@ -253,41 +294,21 @@ public final class ChangeHistory {
                 }
             }
         }
-        List<WatchEvent> events = missed.events();
-        return new Replay(events.size() <= eventsMax ? events : lastEvents(events), false);
+        return new Replay(missed.events(), false);
     }
 
-    private static Iterator<IndexedChange> inOrder(List<RecentChanges> parts, long fromZxid, Watch watch) {
+    private static Stream<IndexedChange> inOrder(
+            Collection<RecentChanges> parts, long fromZxid, boolean onlyDeletions, Predicate<Change> matches) {
         if (parts.size() == 1) {
-            return parts.get(0).after(fromZxid, watch.path());
+            return parts.iterator().next().after(fromZxid, onlyDeletions, matches);
         }
-        List<IndexedChange> all = new ArrayList<>();
-        parts.forEach(part -> part.after(fromZxid, watch.path()).forEachRemaining(all::add));
-        all.sort(Comparator.comparingLong(IndexedChange::zxid).thenComparingInt(IndexedChange::index));
-        return all.iterator();
+        return parts.stream()
+                .flatMap(part -> part.after(fromZxid, onlyDeletions, matches))
+                .sorted(Comparator.comparingLong(IndexedChange::zxid).thenComparingInt(IndexedChange::index));
     }
 
     /** RESYNC for a watch that may have missed events up to this zxid. */
     public static Replay resync(long zxid, Watch watch) {
         return new Replay(List.of(WatchEvent.resync(zxid, watch)), watch.mode().isOneShot());
-    }
-
-    /** What an event is about: a znode itself, or its children. */
-    private record Subject(ZnodePath path, boolean isChildren) {}
-
-    /** Keeps each znode's last event; a znode that was created and then set still counts as created. */
-    private static List<WatchEvent> lastEvents(List<WatchEvent> events) {
-        Map<Subject, WatchEvent> last = new LinkedHashMap<>();
-        for (WatchEvent event : events) {
-            Subject subject = new Subject(event.path(), event.type() == WatchEventType.NODE_CHILDREN_CHANGED);
-            WatchEvent before = last.get(subject);
-            if (before == null
-                    || before.type() != WatchEventType.NODE_CREATED
-                    || event.type() != WatchEventType.NODE_DATA_CHANGED) {
-                last.remove(subject);
-                last.put(subject, event);
-            }
-        }
-        return List.copyOf(last.values());
     }
 }

@@ -4,9 +4,9 @@ import io.grove.command.Change;
 import io.grove.server.collection.Timeline;
 import io.grove.tree.Acl;
 import io.grove.tree.AclEntry;
-import io.grove.tree.ZnodePath;
-import java.util.Iterator;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The part of the {@link ChangeHistory} that belongs to one tenant, or to none. Guarded by the state lock. */
 final class RecentChanges {
@@ -17,6 +17,9 @@ final class RecentChanges {
     private static final long ACL_ENTRY_BYTES = 96;
 
     private final Timeline<Kept> changes = new Timeline<>();
+    /** The deletions among the changes, which the tree does not show. */
+    private final Timeline<Kept> deletions = new Timeline<>();
+
     private final long sinceZxid;
     private long bytes;
 
@@ -44,6 +47,9 @@ final class RecentChanges {
 
     void add(long zxid, Kept kept) {
         changes.add(zxid, kept);
+        if (kept.change() instanceof Change.NodeDeleted) {
+            deletions.add(zxid, kept);
+        }
         bytes += bytes(kept.change());
     }
 
@@ -56,6 +62,9 @@ final class RecentChanges {
         Change oldest = changes.value(0).change();
         droppedZxid = Math.max(droppedZxid, oldestZxid());
         changes.removeFirst();
+        if (oldest instanceof Change.NodeDeleted) {
+            deletions.removeFirst();
+        }
         bytes -= bytes(oldest);
         return oldest;
     }
@@ -77,20 +86,19 @@ final class RecentChanges {
         return bytes;
     }
 
-    /** Number of changes after a zxid. */
-    long countAfter(long zxid) {
-        return (long) changes.size() - changes.positionFrom(zxid + 1);
+    /** Number of changes, or only of deletions, after a zxid. */
+    long countAfter(long zxid, boolean onlyDeletions) {
+        Timeline<Kept> some = onlyDeletions ? deletions : changes;
+        return (long) some.size() - some.positionFrom(zxid + 1);
     }
 
-    /** The changes after a zxid at and below a path, in order. */
-    Iterator<IndexedChange> after(long zxid, ZnodePath path) {
-        return IntStream.range(changes.positionFrom(zxid + 1), changes.size())
-                .filter(i -> changes.value(i).change().path().isWithin(path))
+    /** The matching changes, or only deletions, after a zxid, in order. */
+    Stream<IndexedChange> after(long zxid, boolean onlyDeletions, Predicate<Change> matches) {
+        Timeline<Kept> some = onlyDeletions ? deletions : changes;
+        return IntStream.range(some.positionFrom(zxid + 1), some.size())
+                .filter(i -> matches.test(some.value(i).change()))
                 .mapToObj(i -> new IndexedChange(
-                        changes.time(i),
-                        changes.value(i).index(),
-                        changes.value(i).change()))
-                .iterator();
+                        some.time(i), some.value(i).index(), some.value(i).change()));
     }
 
     static long bytes(Change change) {

@@ -36,7 +36,11 @@ public final class ReplayBudget {
 
     /** Takes the cost of resuming a watch from a zxid; takes nothing and returns false when too little is left. */
     public boolean take(Owner owner, long fromZxid, Watch watch) {
-        long cost = history.changesAfter(fromZxid, watch);
+        return take(owner, history.changesAfter(fromZxid, watch));
+    }
+
+    /** Takes the cost of reading this many changes; takes nothing and returns false when too little is left. */
+    public boolean take(Owner owner, long cost) {
         if (used + cost > changesMax + history.recorded() - recordedAtFirst || !limiter.take(owner, cost)) {
             return false;
         }

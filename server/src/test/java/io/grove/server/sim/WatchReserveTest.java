@@ -171,7 +171,7 @@ class WatchReserveTest {
     }
 
     private Watch newWatch() {
-        return new Watch(++lastId, new ZnodePath("/" + lastId + "x".repeat(1_000)), WatchMode.PERSISTENT);
+        return new Watch(++lastId, new ZnodePath("/" + lastId + "x".repeat(1_000)), WatchMode.ONE_SHOT_EXISTS);
     }
 
     private static Request added(Watch watch) {

@@ -11,112 +11,102 @@ import io.grove.command.FeatureLevel;
 import io.grove.machine.MachineState;
 import io.grove.session.SessionTable;
 import io.grove.tree.Acl;
-import io.grove.tree.AclEntry;
 import io.grove.tree.Caller;
-import io.grove.tree.Identity;
 import io.grove.tree.NodeKind;
-import io.grove.tree.Permission;
 import io.grove.tree.QuotaTable;
 import io.grove.tree.SessionId;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
 import io.grove.tree.ZnodeTree;
 import java.util.List;
+import java.util.Set;
+import java.util.function.LongPredicate;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CatchUpTest {
     private static final int BYTES_MAX = 1 << 20;
-    private static final Acl SECRET = new Acl(List.of(new AclEntry(new Identity("digest", "a:b"), Permission.ALL)));
 
+    private final ChangeHistory history = new ChangeHistory(new ChangeHistory.Limits(100, BYTES_MAX), at -> null);
+    private LongPredicate mayRead = changes -> true;
     private ZnodeTree tree = ZnodeTree.initial();
     private long zxid = 10;
     private AccessTable policy = AccessTable.EMPTY;
 
-    private void create(String path, Acl acl) {
+    private void create(String path) {
         zxid++;
         tree = tree.create(
-                new ZnodePath(path), Znode.created(NodeKind.PERSISTENT, SessionId.NONE, 0, acl, null, zxid, 0), zxid);
+                new ZnodePath(path),
+                Znode.created(NodeKind.PERSISTENT, SessionId.NONE, 0, Acl.OPEN, null, zxid, 0),
+                zxid);
+        history.record(zxid, WatchMatrixTest.changes("create " + path));
     }
 
     private void delete(String path) {
         tree = tree.delete(new ZnodePath(path), ++zxid);
+        history.record(zxid, WatchMatrixTest.changes("delete " + path));
     }
 
     private void set(String path) {
         tree = withData(tree, new ZnodePath(path), null, ++zxid, 0);
+        history.record(zxid, WatchMatrixTest.changes("set " + path));
     }
 
     private List<String> missed(String path, WatchMode mode, long seenZxid) {
         MachineState state = MachineState.restored(
                 tree, SessionTable.empty(), QuotaTable.EMPTY, policy, zxid, 0, FeatureLevel.ACCESS);
         List<Watch> watches = List.of(new Watch(1, new ZnodePath(path), mode));
-        return WatchMatrixTest.texts(CatchUp.events(state, watches, Caller.ANONYMOUS, seenZxid, BYTES_MAX));
+        CatchUp catchUp = new CatchUp(state, watches, Caller.ANONYMOUS, seenZxid, BYTES_MAX);
+        if (!catchUp.search(history, mayRead)) {
+            catchUp.walk();
+        }
+        return WatchMatrixTest.texts(catchUp.events(List.of(), Set.of()));
     }
 
     @Test
-    void buildsNoMorePathsThanItTakesToOverflowTheOutbox() {
+    void keepsNoMoreEventsThanFit() {
         String top = "/" + "n".repeat(BYTES_MAX / 10);
-        create(top, Acl.OPEN);
+        create(top);
         for (int child = 0; child < 100; child++) {
-            create(top + "/" + child, Acl.OPEN);
+            create(top + "/" + child);
         }
 
-        assertThat(missed(top, WatchMode.PERSISTENT_RECURSIVE, 0)).hasSize(10);
+        assertThat(missed(top, WatchMode.PERSISTENT_RECURSIVE, 0)).hasSize(9);
     }
 
     @Test
-    void findsCreatedAndChangedZnodesBelowARecursiveWatch() {
-        create("/a", Acl.OPEN);
-        create("/a/gone", Acl.OPEN);
-        create("/a/set", Acl.OPEN);
-        create("/a/quiet", Acl.OPEN);
-        create("/a/secret", SECRET);
+    void readsOnlyTheDeletionsOfAHistoryThatIsTooLongToSearch() {
+        create("/a");
+        create("/a/gone");
         long seen = zxid;
         delete("/a/gone");
-        set("/a/set");
-        set("/a/secret");
-        create("/a/set/new", Acl.OPEN);
-        create("/a/set/new/below", Acl.OPEN);
+        set("/a");
 
-        assertThat(missed("/a", WatchMode.PERSISTENT_RECURSIVE, seen))
-                .containsExactly(
-                        "Ch /a []",
-                        "Da /a/set []",
-                        "Ch /a/set []",
-                        "Cr /a/set/new []",
-                        "Ch /a/set/new []",
-                        "Cr /a/set/new/below []");
-        assertThat(missed("/a", WatchMode.PERSISTENT_RECURSIVE, zxid)).isEmpty();
-        assertThat(missed("/a", WatchMode.PERSISTENT, seen)).containsExactly("Ch /a []");
+        mayRead = changes -> changes <= 1;
+        assertThat(missed("/a", WatchMode.PERSISTENT_RECURSIVE, seen)).containsExactly("De /a/gone []", "Da /a []");
+        mayRead = changes -> false;
+        assertThat(missed("/a", WatchMode.PERSISTENT_RECURSIVE, seen)).containsExactly("Da /a []");
     }
 
     /** A resumed watch reveals nothing at a closed path to a caller without a grant (CLOSED_IS_CLOSED). */
-    @Test
-    void findsNothingAtAClosedPath() throws EditRejectedException {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void findsNothingAtAClosedPath(boolean searchesAllChanges) throws EditRejectedException {
+        mayRead = changes -> searchesAllChanges || changes == 1;
         policy = policy.with(List.of(new AccessEdit.SetMode(new ZnodePath("/a/closed"), PathMode.CLOSED)), 1);
-        create("/a", Acl.OPEN);
-        create("/a/closed", Acl.OPEN);
-        create("/a/closed/gone", Acl.OPEN);
+        create("/a");
+        create("/a/closed");
+        create("/a/closed/gone");
         long seen = zxid;
         set("/a");
         set("/a/closed");
-        create("/a/closed/new", Acl.OPEN);
+        create("/a/closed/new");
         delete("/a/closed/gone");
 
         assertThat(missed("/a", WatchMode.PERSISTENT_RECURSIVE, seen)).containsExactly("Da /a []");
         for (String path : List.of("/a/closed", "/a/closed/new", "/a/closed/gone")) {
             assertThat(missed(path, WatchMode.PERSISTENT, seen)).isEmpty();
         }
-    }
-
-    @Test
-    void reportsADeletionIfTheZnodeMayHaveBeenDeleted() {
-        create("/a", Acl.OPEN);
-        long before = zxid;
-        create("/a/b", Acl.OPEN);
-        delete("/a/b");
-
-        assertThat(missed("/a/b/c", WatchMode.PERSISTENT, before)).containsExactly("De /a/b/c []");
-        assertThat(missed("/a/b/c", WatchMode.PERSISTENT, zxid)).isEmpty();
     }
 }

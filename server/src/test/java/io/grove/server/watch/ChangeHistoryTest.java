@@ -103,19 +103,6 @@ class ChangeHistoryTest {
         assertThat(small.bytes()).isZero();
     }
 
-    @Test
-    void aSinkWithoutResyncGetsTheLastEventOfEachZnode() {
-        sink.knowsResync = false;
-        record(1, "create /a");
-        record(2, "set /a");
-        record(3, "delete /b");
-
-        assertThat(WatchMatrixTest.texts(
-                        history.replay(sink, all, 0, 3, sink.access(), 1).events()))
-                .containsExactly("Cr /a [1]", "De /b [1]");
-        assertThat(history.replay(sink, all, 0, 3, sink.access(), 3).events()).hasSize(3);
-    }
-
     private void record(long zxid, String change) {
         history.record(zxid, WatchMatrixTest.changes(change));
     }

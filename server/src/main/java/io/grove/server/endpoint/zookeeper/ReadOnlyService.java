@@ -144,7 +144,9 @@ final class ReadOnlyService {
                 write(xid, ErrorCodes.OK);
                 end.run();
             }
-            case SET_WATCHES, SET_WATCHES_2, CHECK_WATCHES, REMOVE_WATCHES -> write(xid, ErrorCodes.OK);
+            // The request's own zxid is repeated, because a newer one would hide missed events from the next restore.
+            case SET_WATCHES, SET_WATCHES_2 -> writer.write(xid, in.readLong("relativeZxid"), ErrorCodes.OK);
+            case CHECK_WATCHES, REMOVE_WATCHES -> write(xid, ErrorCodes.OK);
             case ADD_WATCH ->
                 respond(
                         new RequestInProgress(

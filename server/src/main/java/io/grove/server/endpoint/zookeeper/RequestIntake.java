@@ -202,6 +202,9 @@ final class RequestIntake {
             return;
         }
         isDecoding = true;
+        if (opCode.restoresWatches()) {
+            stream.expectRestore();
+        }
         endpoint.large().submit(bytes, () -> {
             Decoded decoded;
             try {

@@ -162,10 +162,11 @@ final class ResponseWriter {
             cutOff(request.opCode() + ": " + rejection.message());
             return;
         }
-        // An authentication's zxid is not in response order, so it is sent as 0. The same applies to watch restores:
-        // clients restore their watches in several requests, and restart from their last seen zxid if one fails, so a
-        // newer zxid would hide missed events.
-        long zxid = request.opCode() == OpCode.AUTH || request.opCode().restoresWatches() ? 0 : response.zxid();
+        // An authentication's zxid is not in response order, so it is sent as 0. So is that of a rejected watch
+        // restore, because a newer zxid would hide missed events from the client's next restore.
+        boolean hasNoZxid =
+                request.opCode() == OpCode.AUTH || (request.opCode().restoresWatches() && response.isRejected());
+        long zxid = hasNoZxid ? 0 : response.zxid();
         sent(request, zxid);
         ReplyMapping.write(writer, request, zxid, requests.understandable(request, response.reply()));
         if (response.reply() instanceof Reply.Written) {

@@ -67,10 +67,14 @@ final class WatchMapping {
         };
     }
 
-    private static void add(List<Watch> watches, @Nullable List<String> paths, WatchMode mode)
-            throws RejectedException {
+    /** Skips invalid paths. Clients ignore the response, so a rejection would silently drop their other watches. */
+    private static void add(List<Watch> watches, @Nullable List<String> paths, WatchMode mode) {
         for (String path : paths == null ? List.<String>of() : paths) {
-            watches.add(watch(path, mode));
+            try {
+                watches.add(watch(path, mode));
+            } catch (RejectedException invalid) {
+                // No znode can have this path, so the watch would never fire.
+            }
         }
     }
 

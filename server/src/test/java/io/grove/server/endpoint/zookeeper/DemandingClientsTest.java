@@ -140,6 +140,22 @@ final class DemandingClientsTest {
         }
     }
 
+    @Test
+    void aRestoreSkipsInvalidPathsAndRepeatsItsZxid() {
+        client.send(OpCode.create, creation("/restored", new byte[0], CreateMode.PERSISTENT));
+        long seenZxid = client.receive().header().getZxid();
+        try (WireConnection returning = connect()) {
+            returning.send(
+                    OpCode.setWatches, new SetWatches(seenZxid, List.of("/restored"), List.of("/invalid/"), List.of()));
+            assertThat(returning.receive().header().getZxid()).isEqualTo(seenZxid);
+
+            returning.send(OpCode.delete, new DeleteRequest("/restored", -1));
+
+            assertThat(returning.receive().header().getErr()).isZero();
+            assertThat(returning.takeEvents()).hasSize(1);
+        }
+    }
+
     /** Imitates the C client, which sends closeSession after its pending requests and disconnects without waiting. */
     @Test
     void aSessionIsClosedThoughNoCallerWaitsForIt() throws IOException {
