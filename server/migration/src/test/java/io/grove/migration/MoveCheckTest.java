@@ -106,6 +106,7 @@ final class MoveCheckTest {
         assertThat(config.get(Settings.AUTHENTICATION_REQUIRED)).isTrue();
         assertThat(config.get(ZooKeeperSettings.WORDS)).containsExactly("stat", "ruok");
         assertThat(config.get(ZooKeeperSettings.READ_ONLY)).isTrue();
+        assertThat(config.get(ZooKeeperSettings.WATCH_REPLAY)).isFalse();
         assertThat(config.get(SaslSettings.JAAS_FILE)).contains(directory.resolve("jaas.conf"));
         assertThat(config.get(SaslSettings.RULES)).isEqualTo("RULE:[1:$1@$0](.*@A\\.COM)s/@.*// DEFAULT");
     }

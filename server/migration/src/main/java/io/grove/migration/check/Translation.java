@@ -86,6 +86,7 @@ public final class Translation {
         zoo.take("4lw.commands.whitelist").ifPresent(this::words);
         advice.set(ZooKeeperSettings.QUOTA_ENFORCED, zoo.takeSwitch("enforceQuota"), "enforceQuota");
         advice.set(ZooKeeperSettings.READ_ONLY, zoo.takeSwitch("readonlymode.enabled"), "readonlymode.enabled");
+        advice.set(ZooKeeperSettings.WATCH_REPLAY, false, "ZooKeeper replays no events to persistent watches");
         if (zoo.take("metricsProvider.className").isPresent()) {
             advice.step("metricsProvider.className: have Prometheus scrape /metrics on admin.port; the metric names"
                     + " differ");
