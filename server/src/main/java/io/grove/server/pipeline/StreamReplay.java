@@ -35,7 +35,7 @@ final class StreamReplay {
     private static final Logger LOG = LoggerFactory.getLogger(StreamReplay.class);
 
     /** A replay may take the outbox's limit divided by this number, which leaves space for the frames behind it. */
-    private static final int OUTBOX_PART = 4;
+    private static final int OUTBOX_PART = 2;
 
     private final LocalState state;
     private final CostlyReads costlyReads;
@@ -95,7 +95,7 @@ final class StreamReplay {
                 .collect(Collectors.toSet());
         Supplier<List<WatchEvent>> events = () -> {
             long firedBytes = fired.stream().mapToLong(WatchEvent::bytes).sum();
-            catchUp.truncate(bytes -> !outbox.shouldWait(firedBytes + bytes));
+            catchUp.truncate(bytes -> outbox.hasSpaceFor(firedBytes + bytes));
             if (catchUp.dropped() > 0) {
                 logIncomplete("the oldest " + catchUp.dropped() + " events do not fit in outboxes.bytes.max");
             }

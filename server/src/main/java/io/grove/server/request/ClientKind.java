@@ -25,11 +25,6 @@ public enum ClientKind {
         return this == GROVE;
     }
 
-    /** Whether the client understands the event RESYNC. */
-    public boolean knowsResync() {
-        return this == GROVE;
-    }
-
     /** Whether the client can read a long result in pages. */
     public boolean readsPages() {
         return this == GROVE;

@@ -93,6 +93,11 @@ public final class OutboxBudget {
         return sendable.get() > bytesMax;
     }
 
+    /** Whether this much more would leave a quarter of the limit, if the blocked outboxes gave way. */
+    boolean hasSpaceFor(long bytes) {
+        return sendable.get() + bytes <= bytesMax - bytesMax / 4;
+    }
+
     /**
      * Whether a response of this size should be computed now. Blocked outboxes do not count, because they give way.
      * Must not be called under an outbox's lock.

@@ -163,11 +163,6 @@ public final class SessionConnection implements WatchSink, Renewal {
         return kind.numbersWatches();
     }
 
-    @Override
-    public boolean knowsResync() {
-        return kind.knowsResync();
-    }
-
     /** The client has sent data. Thread-safe, needs no lock. */
     public void touch() {
         hasSentData = true;

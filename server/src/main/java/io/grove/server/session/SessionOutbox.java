@@ -391,6 +391,12 @@ public final class SessionOutbox {
         return !budget.hasRoomFor(size);
     }
 
+    /** Whether an optional frame of this size, which cannot wait, would leave space for the frames that are needed. */
+    public synchronized boolean hasSpaceFor(long size) {
+        return bytes + size <= limits.bytesMax() - limits.bytesMax() / 4
+                && (size <= SMALL_BYTES || budget.hasSpaceFor(size));
+    }
+
     /** The queued size at which responses {@linkplain #shouldWait should wait}. */
     public long backlogBytes() {
         return Math.min(BACKLOG_BYTES, limits.bytesMax() / 4);

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The events that a sink (a client's stream) receives together. Their number is limited to what fits into a message; a
- * sink with more events gets RESYNC instead, unless it does not support RESYNC.
+ * sink with more events gets RESYNC instead.
  *
  * <p>The znodes in them have their own limit, beyond which they are left out: a commit that sets one large znode
  * thousands of times has thousands of events, each with all its data. A znode is also left out if the sink's caller may
@@ -45,8 +45,7 @@ final class EventFrame {
                 fired.ids(),
                 state == null ? null : find(state, watchable.path(), fired));
         bytesLeft -= event.bytes();
-        isOverfull |= sink.knowsResync()
-                && (bytesLeft < 0 || events.size() == eventsMax || watchable.type() == WatchEventType.RESYNC);
+        isOverfull |= bytesLeft < 0 || events.size() == eventsMax || watchable.type() == WatchEventType.RESYNC;
         if (!isOverfull) {
             events.add(event);
         }

@@ -21,16 +21,8 @@ public interface WatchSink {
     long eventBytesMax();
 
     /**
-     * Whether the sink may get {@link WatchEventType#RESYNC} instead of too many events. Otherwise
-     * {@link #eventBytesMax} does not apply, and RESYNC ends its stream.
-     */
-    default boolean knowsResync() {
-        return true;
-    }
-
-    /**
      * Whether the sink's watches have ids. Otherwise a watch is identified by its path and mode, events name no
-     * watches, and the sink must not {@linkplain #knowsResync know RESYNC}.
+     * watches, {@link #eventBytesMax} does not apply, and {@link WatchEventType#RESYNC} ends its stream.
      */
     default boolean numbersWatches() {
         return true;

@@ -37,7 +37,8 @@ class AdmissionControllerTest {
 
     @Test
     void aFloodOfClientsThatCanWaitLeavesCapacityForOneThatCannot() {
-        assertThat(fill(admission.share(owner("10.0.2.0"), ClientKind.ZOOKEEPER), 1)).isEqualTo(REQUESTS_MAX / 2);
+        assertThat(fill(admission.share(owner("10.0.2.0"), ClientKind.ZOOKEEPER), 1))
+                .isEqualTo(REQUESTS_MAX / 2);
         for (int i = 1; i < 200; i++) {
             fill(admission.share(owner("10.0.2." + i), ClientKind.ZOOKEEPER), 1);
         }

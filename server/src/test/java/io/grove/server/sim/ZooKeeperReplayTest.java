@@ -215,6 +215,26 @@ class ZooKeeperReplayTest {
         assertThat(events()).isEqualTo(all);
     }
 
+    @Test
+    void frozenClientsDoNotShortenAReplay() {
+        config.with(Settings.OUTBOXES_BYTES_MAX, 1 << 20);
+        List<String> all = createManyLongPaths();
+        for (int i = 0; i < 4; i++) {
+            SessionStream frozen = open();
+            frozen.submit(
+                    1,
+                    0,
+                    new Request.RearmWatches(
+                            seenZxid, List.of(new Watch(1, ZnodePath.ROOT, WatchMode.PERSISTENT_RECURSIVE))));
+            member.time().advance(LONG_MS);
+            frozen.outbox().transportFull();
+        }
+
+        restore("recursive /");
+
+        assertThat(events()).isEqualTo(all);
+    }
+
     private List<String> createManyLongPaths() {
         start(HISTORY_SOURCE);
         List<String> paths = IntStream.rangeClosed(0, 200)

@@ -16,8 +16,6 @@ public final class TestSink implements WatchSink {
 
     long eventBytesMax = 1_000_000;
 
-    boolean knowsResync = true;
-
     boolean numbersWatches = true;
 
     public TestSink(Caller caller) {
@@ -31,7 +29,6 @@ public final class TestSink implements WatchSink {
     /** A sink like that of a ZooKeeper client. */
     static TestSink withoutIds() {
         TestSink sink = new TestSink();
-        sink.knowsResync = false;
         sink.numbersWatches = false;
         return sink;
     }
@@ -49,11 +46,6 @@ public final class TestSink implements WatchSink {
     @Override
     public long eventBytesMax() {
         return eventBytesMax;
-    }
-
-    @Override
-    public boolean knowsResync() {
-        return knowsResync;
     }
 
     @Override
