@@ -7,6 +7,8 @@ import io.grove.comparison.badday.AcceptedException;
 import io.grove.comparison.badday.BadDay;
 import io.grove.comparison.badday.CaseResult;
 import io.grove.comparison.badday.Choices;
+import io.grove.comparison.badday.ClientDay;
+import io.grove.comparison.badday.ClientDayResult;
 import io.grove.comparison.badday.Summary;
 import io.grove.comparison.badday.Sweep;
 import io.grove.deploy.chaos.environment.Network;
@@ -33,6 +35,7 @@ import picocli.CommandLine.Option;
 @Command(name = "compare")
 final class BadDayComparison implements Callable<Integer> {
     private static final String SECTION = "bad-days";
+    private static final String CLIENTS_SECTION = "clients-bad-days";
     private static final List<String> SYSTEMS = List.of(GROVE, ZOOKEEPER);
 
     @Mixin
@@ -40,6 +43,9 @@ final class BadDayComparison implements Callable<Integer> {
 
     @Option(names = "--sweep")
     private boolean isSweep;
+
+    @Option(names = "--clients")
+    private boolean isOfClients;
 
     @Option(names = "--case", split = RunOptions.COMMA)
     private @Nullable List<String> names;
@@ -64,38 +70,50 @@ final class BadDayComparison implements Callable<Integer> {
     private Duration settle = Duration.ofSeconds(60);
 
     private final List<CaseResult> results = new ArrayList<>();
+    private boolean hasFailure;
 
-    /** Runs the selected cases, and prints their results. A full sweep also writes its summary into the page. */
+    /** Runs the selected cases, and prints their results. A run of all cases also writes its table into the page. */
     public static void main(String[] arguments) {
         System.exit(RunOptions.execute(new BadDayComparison(), arguments));
     }
 
     @Override
     public Integer call() throws Exception {
+        if (names != null && names.isEmpty()) {
+            throw new IllegalArgumentException("--case needs a name");
+        }
+        if (isOfClients) {
+            if (isSweep) {
+                throw new IllegalArgumentException("--sweep and --clients are separate runs");
+            }
+            List<ClientDay> days = ClientDay.matching(names == null ? List.of("*") : names);
+            return compare(days.stream().map(ClientDay::label).toList(), CLIENTS_SECTION, () -> measureClients(days));
+        }
         List<BadDay> cases = cases();
+        return compare(cases.stream().map(BadDay::name).toList(), SECTION, () -> measure(cases));
+    }
+
+    private int compare(List<String> selected, String section, Callable<String> measurement) throws Exception {
         if (isList) {
-            cases.forEach(day -> System.out.println(day.name()));
+            selected.forEach(System.out::println);
             return 0;
         }
         checkOptions();
         if (names != null || old != null || systems.size() < SYSTEMS.size()) {
             options.printOnly();
         }
-        options.requireSection(SECTION);
+        options.requireSection(section);
         try (Ensembles none = new Ensembles()) {
-            options.publish(SECTION, () -> measure(cases), none);
+            options.publish(section, measurement, none);
         } catch (CancellationException e) {
             return 1;
         }
-        return results.stream().anyMatch(CaseResult::isFailure) ? 1 : 0;
+        return hasFailure ? 1 : 0;
     }
 
     private List<BadDay> cases() {
         if (names == null) {
             return Sweep.cases();
-        }
-        if (names.isEmpty()) {
-            throw new IllegalArgumentException("--case needs a name");
         }
         return BadDay.matching(names, isSweep ? Sweep.cases() : BadDay.all());
     }
@@ -109,7 +127,7 @@ final class BadDayComparison implements Callable<Integer> {
         if (systems.contains(GROVE) && !(Files.isRegularFile(script) && Files.isExecutable(script))) {
             throw new IllegalArgumentException("no launcher " + script);
         }
-        if (!Network.isPossible()) {
+        if (!isOfClients && !Network.isPossible()) {
             throw new IllegalArgumentException("--outages needs root, iproute2 and nftables");
         }
         if (logs != null) {
@@ -152,11 +170,39 @@ final class BadDayComparison implements Callable<Integer> {
             for (BadDay day : cases) {
                 CaseResult result = new CaseResult(day, rig.run(new Choices(day, seed)), AcceptedException.ALL);
                 results.add(result);
+                hasFailure |= result.isFailure();
                 System.out.print(MarkdownTable.row(result.row(systems)));
             }
         } catch (Exception e) {
-            // After Ctrl-C the members are gone, and the resulting failure is not worth a stack trace.
-            throw rig.isClosed() ? new CancellationException() : e;
+            throw unlessCanceled(rig, e);
         }
+    }
+
+    /** Prints each case's rows as soon as the case ends, and returns the whole table. */
+    private String measureClients(List<ClientDay> days) throws Exception {
+        MarkdownTable table = new MarkdownTable(ClientDayResult.LABELS, ClientDayResult.head());
+        System.out.print(table);
+        try (BadDayRig rig = new BadDayRig(Optional.ofNullable(logs))) {
+            try {
+                rig.startForClients(systems, launcher());
+                for (ClientDay day : days) {
+                    ClientDayResult result = rig.run(day, seed);
+                    hasFailure |= result.isFailure();
+                    for (List<String> row : result.rows(systems)) {
+                        table.add(row);
+                        System.out.print(MarkdownTable.row(row));
+                    }
+                }
+            } catch (Exception e) {
+                throw unlessCanceled(rig, e);
+            }
+        }
+        System.out.println();
+        return table.toString();
+    }
+
+    /** After Ctrl-C the members are gone, and the resulting failure is not worth a stack trace. */
+    private static Exception unlessCanceled(BadDayRig rig, Exception failure) {
+        return rig.isClosed() ? new CancellationException() : failure;
     }
 }

@@ -33,6 +33,7 @@ final class BadDayEnsemble implements AutoCloseable {
     private final LongSupplier term;
     private final SlowSyncs syncs;
     private final Optional<NativeHolders> holders;
+    private final Optional<List<String>> nativeAddresses;
     private final CaseLogs logs;
     private final Set<ChildProcess> started = ConcurrentHashMap.newKeySet();
     private final Set<ChildProcess> signaled = ConcurrentHashMap.newKeySet();
@@ -49,11 +50,13 @@ final class BadDayEnsemble implements AutoCloseable {
             system = grove;
             term = grove::term;
             holders = Optional.of(new NativeHolders(launcher, grove.addresses(), members));
+            nativeAddresses = Optional.of(List.of(grove.addresses().split(",", -1)));
         } else {
             ZooKeeperSystem zooKeeper = new ZooKeeperSystem(members, JvmTerms.DEFAULT, hosts.with(syncs));
             system = zooKeeper;
             term = zooKeeper::epoch;
             holders = Optional.empty();
+            nativeAddresses = Optional.empty();
         }
     }
 
@@ -63,6 +66,11 @@ final class BadDayEnsemble implements AutoCloseable {
 
     ComparedSystem system() {
         return system;
+    }
+
+    /** Each member's address for Grove's own protocol; empty for ZooKeeper. */
+    Optional<List<String>> nativeAddresses() {
+        return nativeAddresses;
     }
 
     SlowSyncs syncs() {
@@ -150,13 +158,36 @@ final class BadDayEnsemble implements AutoCloseable {
     Map<Loss, Integer> losses() {
         Map<Loss, Integer> losses =
                 new HashMap<>(holders.map(NativeHolders::losses).orElse(Map.of()));
+        losses.put(Loss.MEMBER, exitedMembers());
+        return losses;
+    }
+
+    /** Counts the members that have exited by themselves, or do not serve by the deadline. The latter are killed. */
+    int failedMembers(Deadline deadline) throws InterruptedException {
+        List<String> stuck = stuckMembers();
+        while (!stuck.isEmpty() && !deadline.isOver()) {
+            deadline.pause(PROBE);
+            stuck = stuckMembers();
+        }
+        for (String member : stuck) {
+            system.process(member).kill();
+        }
+        return exitedMembers();
+    }
+
+    private List<String> stuckMembers() {
+        return system.memberIds().stream()
+                .filter(member -> system.process(member).isAlive() && !system.isReady(member))
+                .toList();
+    }
+
+    private int exitedMembers() {
         List<ChildProcess> exited = started.stream()
                 .filter(process -> !process.isAlive() && !signaled.contains(process))
                 .toList();
         exited.forEach(process ->
                 Ensembles.report("%s %s exited with code %d".formatted(name, process.name(), process.exitCode())));
-        losses.put(Loss.MEMBER, exited.size());
-        return losses;
+        return exited.size();
     }
 
     void copyLogsTo(Path directory) throws IOException {

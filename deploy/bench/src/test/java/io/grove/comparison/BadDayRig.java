@@ -1,6 +1,9 @@
 package io.grove.comparison;
 
 import io.grove.comparison.badday.Choices;
+import io.grove.comparison.badday.ClientDay;
+import io.grove.comparison.badday.ClientDayResult;
+import io.grove.comparison.badday.ClientDayResult.SystemOutcome;
 import io.grove.comparison.badday.Outcome;
 import io.grove.deploy.chaos.environment.Delays;
 import io.grove.deploy.chaos.environment.LinkFaults;
@@ -12,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,12 +30,14 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One ensemble of each system, on separate hosts, which go through each case at the same time. The steps of a case are
- * synchronized, so that restarting one system's members takes no CPU time from the other system's measurement.
+ * One ensemble of each system, on separate hosts, which go through each fault at the same time. The steps of a case are
+ * synchronized, so that restarting one system's members takes no CPU time from the other system's measurement. The
+ * clients' bad days need no hosts, but much CPU time, so there the systems take turns.
  */
 final class BadDayRig implements AutoCloseable {
     private final Optional<Path> logs;
     private final Delays delays = new Delays();
+    private final List<BadDayEnsemble> ensembles = new CopyOnWriteArrayList<>();
     private final List<BadDayFaults> systems = new CopyOnWriteArrayList<>();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private @Nullable Network network;
@@ -56,15 +62,37 @@ final class BadDayRig implements AutoCloseable {
     void start(List<String> names, int voters, Launcher launcher) throws Exception {
         begin(voters + "-start");
         create(names, voters, launcher);
-        inParallel(systems, system -> system.ensemble().heal());
+        inParallel(ensembles, BadDayEnsemble::heal);
         copyLogs();
     }
 
-    private synchronized void create(List<String> names, int voters, Launcher launcher) throws Exception {
+    /** Starts three members of each system on the loopback interface. */
+    void startForClients(List<String> names, Launcher launcher) throws Exception {
+        begin("start");
+        createOnLoopback(names, launcher);
+        inParallel(ensembles, ensemble -> {
+            ensemble.heal();
+            ClientDayTrial.createLargeZnodes(ensemble.system());
+        });
+        copyLogs();
+    }
+
+    private synchronized void createOnLoopback(List<String> names, Launcher launcher) throws Exception {
+        Path directory = newDirectory();
+        for (String name : names) {
+            ensembles.add(new BadDayEnsemble(name, directory.resolve(name), launcher, Hosts.LOOPBACK));
+        }
+    }
+
+    private Path newDirectory() throws Exception {
         if (isClosed) {
             throw new EnsembleException("the comparison is being stopped");
         }
-        Path directory = Files.createTempDirectory("grove-bad-days");
+        return Files.createTempDirectory("grove-bad-days");
+    }
+
+    private synchronized void create(List<String> names, int voters, Launcher launcher) throws Exception {
+        Path directory = newDirectory();
         Tool.output(directory, "ip", "link", "set", "lo", "up");
         List<String> namespaces = IntStream.rangeClosed(1, voters * names.size())
                 .mapToObj(i -> "m" + i)
@@ -76,6 +104,7 @@ final class BadDayRig implements AutoCloseable {
             List<String> own = namespaces.subList(voters * systems.size(), voters * (systems.size() + 1));
             BadDayEnsemble ensemble =
                     new BadDayEnsemble(name, directory.resolve(name), launcher, Hosts.in(network, own));
+            ensembles.add(ensemble);
             systems.add(new BadDayFaults(ensemble, own, new LinkFaults(network, own), delays));
         }
     }
@@ -83,7 +112,7 @@ final class BadDayRig implements AutoCloseable {
     /** Runs a case, and returns the outcomes by system. */
     Map<String, Outcome> run(Choices choices) throws Exception {
         begin(choices.day().name());
-        inParallel(systems, system -> system.ensemble().heal());
+        inParallel(ensembles, BadDayEnsemble::heal);
         Map<String, Outcome> outcomes = new ConcurrentHashMap<>();
         List<BadDayTrial> trials = new ArrayList<>();
         try {
@@ -100,6 +129,20 @@ final class BadDayRig implements AutoCloseable {
         }
         copyLogs();
         return Map.copyOf(outcomes);
+    }
+
+    /** Runs one of the clients' bad days on each system in turn. */
+    ClientDayResult run(ClientDay day, long seed) throws Exception {
+        begin(day.label());
+        inParallel(ensembles, BadDayEnsemble::heal);
+        Map<String, SystemOutcome> outcomes = new HashMap<>();
+        for (BadDayEnsemble ensemble : ensembles) {
+            try (ClientDayTrial trial = new ClientDayTrial(day, ensemble, seed)) {
+                outcomes.put(ensemble.name(), trial.run());
+            }
+        }
+        copyLogs();
+        return new ClientDayResult(day, Map.copyOf(outcomes));
     }
 
     private void begin(String name) {
@@ -122,8 +165,8 @@ final class BadDayRig implements AutoCloseable {
 
     private synchronized void copyLogs() throws IOException {
         if (logs.isPresent()) {
-            for (BadDayFaults system : systems) {
-                system.ensemble().copyLogsTo(logs.get().resolve(step));
+            for (BadDayEnsemble ensemble : ensembles) {
+                ensemble.copyLogsTo(logs.get().resolve(step));
             }
         }
         hasNewLogs = false;
@@ -140,7 +183,7 @@ final class BadDayRig implements AutoCloseable {
             return;
         }
         isClosed = true;
-        systems.forEach(system -> system.ensemble().close());
+        ensembles.forEach(BadDayEnsemble::close);
         delays.close();
         if (network != null) {
             network.close();

@@ -30,8 +30,8 @@ final class Bystanders implements AutoCloseable {
 
     /** Connects a reader and a writer to each of these members. */
     Bystanders(ComparedSystem system, List<String> members) throws Exception {
-        readers = clients.open(system, members, members.size(), () -> {});
-        writers = clients.open(system, members, members.size(), () -> {});
+        readers = clients.open(system, members, members.size(), event -> {});
+        writers = clients.open(system, members, members.size(), event -> {});
     }
 
     /** Sends requests until the condition holds; throws if one of them fails. */

@@ -46,7 +46,7 @@ class GroveSystem implements ComparedSystem {
         // own defaults.
         boolean isDefault = terms.equals(JvmTerms.DEFAULT);
         ensemble = LocalEnsemble.at(
-                hosts.equals(Hosts.LOOPBACK)
+                hosts.isLoopback()
                         ? EnsembleLayout.atFreePorts(directory, hosts.members().size())
                         : EnsembleLayout.atHosts(
                                 directory,

@@ -36,6 +36,10 @@ record Hosts(List<String> members, UnaryOperator<String> addresses, MemberEnviro
                 members, addresses, (member, process) -> environment.around(member, inner.around(member, process)));
     }
 
+    boolean isLoopback() {
+        return address(0).equals(EnsembleLayout.HOST);
+    }
+
     String address(String member) {
         return addresses.apply(member);
     }

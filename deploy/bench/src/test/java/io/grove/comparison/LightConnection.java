@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.apache.jute.BinaryOutputArchive;
 import org.apache.jute.OutputArchive;
 import org.apache.jute.Record;
@@ -33,10 +35,13 @@ final class LightConnection extends ByteToMessageDecoder {
 
     private final CompletableFuture<LightConnection> opened = new CompletableFuture<>();
     private final Queue<Batch> batches = new ArrayDeque<>();
-    private final Runnable onEvent;
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
+    private final Duration timeout;
+    private final Consumer<ByteBuf> onEvent;
     private volatile Session session;
     private volatile long lastZxid;
     private Channel channel;
+    private volatile Future<?> pings = CompletableFuture.completedFuture(null);
     private long requests;
     private long responses;
 
@@ -46,7 +51,9 @@ final class LightConnection extends ByteToMessageDecoder {
 
     private record Batch(long lastRequest, CompletableFuture<Void> completion) {}
 
-    LightConnection(Session session, long lastZxid, Runnable onEvent) {
+    /** {@code onEvent} gets a buffer that begins with the event's body, and is valid only during the call. */
+    LightConnection(Session session, Duration timeout, long lastZxid, Consumer<ByteBuf> onEvent) {
+        this.timeout = timeout;
         this.session = session;
         this.lastZxid = lastZxid;
         this.onEvent = onEvent;
@@ -54,12 +61,51 @@ final class LightConnection extends ByteToMessageDecoder {
 
     /** An unconnected successor that resumes this connection's session. */
     LightConnection successor() {
-        return new LightConnection(session, lastZxid, onEvent);
+        return new LightConnection(session, timeout, lastZxid, onEvent);
     }
 
     /** Completes when the server has accepted the session. */
     CompletableFuture<LightConnection> opened() {
         return opened;
+    }
+
+    /** Completes when this side has noticed the end of the connection. */
+    CompletableFuture<Void> closed() {
+        return closed;
+    }
+
+    /** Drops the connection, and leaves the session open. */
+    void close() {
+        Future<?> unused = channel.close();
+    }
+
+    /** Ends the session. The result completes when the server has closed the connection. */
+    CompletableFuture<Void> closeSession() {
+        channel.eventLoop().execute(() -> {
+            batches.add(new Batch(++requests, new CompletableFuture<>()));
+            writeAlone(new RequestHeader(Math.toIntExact(requests), OpCode.closeSession));
+        });
+        return closed;
+    }
+
+    /** From now on, reads from the socket at this speed, which may be zero. */
+    void limitReading(int bytesPerSecond) {
+        channel.pipeline().addFirst(new ReadLimit(bytesPerSecond));
+    }
+
+    void pingEvery(Duration interval) {
+        stopPings();
+        pings = channel.eventLoop()
+                .scheduleWithFixedDelay(
+                        () -> writeAlone(new RequestHeader(ClientCnxn.PING_XID, OpCode.ping)),
+                        // Real clients do not all ping at the same moment.
+                        1 + ThreadLocalRandom.current().nextLong(interval.toMillis()),
+                        interval.toMillis(),
+                        TimeUnit.MILLISECONDS);
+    }
+
+    void stopPings() {
+        pings.cancel(false);
     }
 
     long lastZxid() {
@@ -116,15 +162,9 @@ final class LightConnection extends ByteToMessageDecoder {
     @Override
     public void channelActive(ChannelHandlerContext context) {
         channel = context.channel();
-        int timeoutMs = Math.toIntExact(SESSION_TIMEOUT.toMillis());
+        int timeoutMs = Math.toIntExact(timeout.toMillis());
         writeAlone(new ConnectRequest(0, lastZxid, timeoutMs, session.id(), session.password(), false));
-        Future<?> pings = channel.eventLoop()
-                .scheduleWithFixedDelay(
-                        () -> writeAlone(new RequestHeader(ClientCnxn.PING_XID, OpCode.ping)),
-                        timeoutMs / 3,
-                        timeoutMs / 3,
-                        TimeUnit.MILLISECONDS);
-        Future<?> unused = channel.closeFuture().addListener(closed -> pings.cancel(false));
+        pingEvery(timeout.dividedBy(3));
     }
 
     @Override
@@ -161,7 +201,7 @@ final class LightConnection extends ByteToMessageDecoder {
         long zxid = in.readLong();
         Code code = Code.get(in.readInt());
         if (xid == ClientCnxn.NOTIFICATION_XID) {
-            onEvent.run();
+            onEvent.accept(in);
         } else if (xid != ClientCnxn.PING_XID) {
             lastZxid = Math.max(lastZxid, zxid);
             Batch batch = batches.element();
@@ -182,6 +222,8 @@ final class LightConnection extends ByteToMessageDecoder {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
+        stopPings();
+        closed.complete(null);
         fail(new KeeperException.ConnectionLossException());
     }
 

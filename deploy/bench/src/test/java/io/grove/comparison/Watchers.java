@@ -37,12 +37,12 @@ final class Watchers implements AutoCloseable {
     Watchers(ComparedSystem system, List<String> members, WatchLayout layout) throws Exception {
         this.layout = layout;
         firstPaths = layout.paths(0);
-        writer = clients.open(system, List.of(system.leader()), 1, () -> {}).get(0);
+        writer = clients.open(system, List.of(system.leader()), 1, event -> {}).get(0);
         create(List.of(WatchLayout.PARENT));
         if (layout.isShared()) {
             create(firstPaths);
         }
-        connections = clients.open(system, members, layout.clients(), this::eventArrived);
+        connections = clients.open(system, members, layout.clients(), event -> eventArrived());
     }
 
     private void create(List<String> paths) {

@@ -82,6 +82,8 @@ final class ZooKeeperSystem implements ComparedSystem {
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xms" + terms.heap(),
                         "-Xmx" + terms.heap(),
+                        // ZooKeeper's start script also ends a member whose heap is exhausted.
+                        "-XX:+ExitOnOutOfMemoryError",
                         "-Dzookeeper.snapCount=" + terms.snapshotEntries(),
                         "-Dzookeeper.watchManagerName=" + watchManager.getName(),
                         "-Dlogback.configurationFile=none",

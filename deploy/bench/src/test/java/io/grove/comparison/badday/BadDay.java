@@ -2,10 +2,7 @@ package io.grove.comparison.badday;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * One case of the comparison.
@@ -40,27 +37,8 @@ public record BadDay(int voters, FaultKind kind, int severity, Target target, Op
         return List.copyOf(all);
     }
 
-    /**
-     * The candidates that have these names, in the order of the names. A {@code *} matches any text.
-     *
-     * @throws IllegalArgumentException if a name matches no candidate
-     */
+    /** See {@link CaseNames#matching}. */
     public static List<BadDay> matching(List<String> names, List<BadDay> candidates) {
-        return names.stream()
-                .flatMap(name -> matching(name, candidates).stream())
-                .distinct()
-                .toList();
-    }
-
-    private static List<BadDay> matching(String name, List<BadDay> candidates) {
-        Pattern pattern = Pattern.compile(
-                Arrays.stream(name.split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining(".*")));
-        List<BadDay> matches = candidates.stream()
-                .filter(day -> pattern.matcher(day.name()).matches())
-                .toList();
-        if (matches.isEmpty()) {
-            throw new IllegalArgumentException("no case matches '" + name + "'; --help explains the names");
-        }
-        return matches;
+        return CaseNames.matching(names, candidates, BadDay::name);
     }
 }

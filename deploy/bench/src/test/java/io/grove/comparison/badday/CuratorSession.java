@@ -45,10 +45,11 @@ final class CuratorSession implements AutoCloseable {
 
     /** Choosing the seed of ZooKeeper's own shuffle places the client without changing how it reconnects. */
     private static long seedThatStartsAt(List<InetSocketAddress> servers, int first, Random random) {
-        String host = servers.get(first).getHostString();
+        InetSocketAddress wanted = servers.get(first);
         while (true) {
             long seed = random.nextLong();
-            if (new StaticHostProvider(servers, seed).next(0).getHostString().equals(host)) {
+            InetSocketAddress chosen = new StaticHostProvider(servers, seed).next(0);
+            if (chosen.getHostString().equals(wanted.getHostString()) && chosen.getPort() == wanted.getPort()) {
                 return seed;
             }
         }

@@ -45,10 +45,9 @@ public record Summary(List<String> systems, List<CaseResult> results) {
     }
 
     private static String losses(String system, List<CaseResult> cases) {
-        Map<Loss, Integer> sums = new EnumMap<>(Loss.class);
-        for (CaseResult result : cases) {
-            result.outcomes().get(system).losses().forEach((loss, count) -> sums.merge(loss, count, Integer::sum));
-        }
+        Map<Loss, Integer> sums = Loss.sum(cases.stream()
+                .map(result -> result.outcomes().get(system).losses())
+                .toList());
         // Lost connections do no lasting harm, and would hide the losses that do.
         sums.remove(Loss.CONNECTION);
         return Outcome.text(sums);

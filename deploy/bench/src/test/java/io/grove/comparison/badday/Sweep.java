@@ -3,7 +3,7 @@ package io.grove.comparison.badday;
 import java.util.List;
 
 /**
- * The fixed selection of cases that a sweep runs. It must fit into half an hour, so the expensive cases are few: faults
+ * The fixed selection of cases that a sweep runs. It takes 20 minutes, so the expensive cases are few: faults
  * of 30 s, syncs of several seconds, and rolling restarts.
  */
 public final class Sweep {

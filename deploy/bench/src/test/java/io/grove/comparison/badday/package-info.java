@@ -1,4 +1,4 @@
-/** The cases of {@code compare --outages --sweep}, the clients that go through them, and the verdict on each case. */
+/** The cases of the bad-day comparisons, the clients that go through them, and the verdict on each case. */
 @NullMarked
 package io.grove.comparison.badday;
 
