@@ -31,11 +31,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe; never takes the state lock.
  */
 final class Confirmations {
-    /**
-     * The minimum number of activity reports per staleness limit, and per timeout of this member's internal sessions.
-     */
-    private static final int PROBES = 4;
-
     private final Forwarder forwarder;
     private final SessionExpirer expirer;
     private final SilentLeader silent;
@@ -56,9 +51,10 @@ final class Confirmations {
         this.times = new ConfirmationTimes(config.get(Settings.TICK));
         this.silent = new SilentLeader(state, writes.barriers(), ports.scheduler(), times);
         // Report this member's internal sessions only while it has contact with a leader. Without contact it
-        // disconnects its clients, so the leader must see it as failed.
+        // loses its clients, so the leader must see it as failed.
         Supplier<List<SessionId>> own = () -> contact.isInContact() ? writes.ownSessions() : List.of();
-        long probeMs = Math.min(WritePath.internalTimeoutMs(config), config.get(Settings.STALENESS_MAX)) / PROBES;
+        long probeMs = Math.min(WritePath.internalTimeoutMs(config), config.get(Settings.STALENESS_MAX))
+                / ContactMonitor.PROBES;
         this.reporter = new ActivityReporter(
                 registry,
                 new ActivityReporter.Ports(

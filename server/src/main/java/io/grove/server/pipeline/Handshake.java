@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The opening or attaching of one stream's session, from its proposal to its apply. Guarded by the state lock. */
 final class Handshake {
+    private static final long POSTPONE_MS = 20;
+
     private final LocalState state;
     private final InternalSession internal;
     private final CorePorts ports;
@@ -22,6 +24,7 @@ final class Handshake {
     private InternalSession.@Nullable Write write;
 
     private long begunNanos;
+    private boolean isCancelled;
     private ScheduledTask limit = () -> {};
 
     Handshake(LocalState state, InternalSession internal, CorePorts ports, long timeoutMs) {
@@ -29,6 +32,16 @@ final class Handshake {
         this.internal = internal;
         this.ports = ports;
         this.timeoutMs = timeoutMs;
+    }
+
+    /** Runs a step shortly, under the state lock, unless {@link #withdraw} is called first. */
+    void postpone(Runnable step) {
+        Runnable unlessCancelled = () -> {
+            if (!isCancelled) {
+                step.run();
+            }
+        };
+        ports.scheduler().schedule(() -> state.locked(unlessCancelled), POSTPONE_MS);
     }
 
     /** Proposes the command; {@code failed} is called instead of the completion if it is not applied in time. */
@@ -72,6 +85,7 @@ final class Handshake {
      * renew a session without a client, or take a session away from its next connection.
      */
     boolean withdraw() {
+        isCancelled = true;
         boolean isWithdrawn = write != null && internal.withdraw(write);
         if (write != null && !isWithdrawn) {
             internal.abandon(write);

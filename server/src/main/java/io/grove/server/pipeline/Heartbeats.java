@@ -93,6 +93,14 @@ final class Heartbeats {
         return hasSession && isOverdue ? Renewal.UNCONFIRMED : null;
     }
 
+    /**
+     * Whether an {@link #unready} member is about to regain contact, so that clients should wait for it. After an
+     * outage, the member that is ready first would otherwise collect all clients.
+     */
+    boolean expectsContact() {
+        return forwarder.hasTarget() && reporter.isRecovering();
+    }
+
     /** Handles a heartbeat on a stream, which is acknowledged once a leader has confirmed it. */
     void keepAlive(SessionConnection connection) {
         connection.heartbeat();

@@ -92,10 +92,7 @@ public final class MemberCore {
                 new WritePath.Ports(
                         ports.ticker(), ports.scheduler(), ports.batcher(), ports.peers(), ports.secrets()));
         contact = new ContactMonitor(
-                registry,
-                ports.ticker(),
-                config.get(Settings.STALENESS_MAX),
-                new ConfirmationTimes(config.get(Settings.TICK)));
+                ports.ticker(), config.get(Settings.STALENESS_MAX), new ConfirmationTimes(config.get(Settings.TICK)));
         CostlyReads.Limits costLimits =
                 new CostlyReads.Limits(config.get(Settings.CHEAP_READ_MAX), config.get(Settings.READ_COST_MAX));
         duties = new LeaderDuties(
@@ -185,6 +182,9 @@ public final class MemberCore {
             if (log != null) {
                 if (!contact.check()) {
                     pipeline.endWatchStreams(ContactMonitor.BEHIND);
+                }
+                if (contact.isLagging()) {
+                    registry.sendAway(ContactMonitor.BEHIND);
                 }
                 writes.tick();
                 reads.gate().rounds().tick();

@@ -1,10 +1,12 @@
 package io.grove.server.pipeline;
 
 import io.grove.command.Command;
+import io.grove.command.FeatureLevel;
 import io.grove.command.MoveProgress;
 import io.grove.command.Result;
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
+import io.grove.server.read.ContactMonitor;
 import io.grove.server.read.Viewer;
 import io.grove.server.request.CheckedRequest;
 import io.grove.server.request.ClientKind;
@@ -128,15 +130,22 @@ public final class SessionStream {
                 return;
             }
             isBegun = true;
-            Reply.Rejection rejection = state.current().move().isRunning()
-                    ? MOVING
-                    : heartbeats.unready(command instanceof Command.AttachSession);
-            if (rejection != null) {
-                end(rejection);
-                return;
-            }
-            handshake.begin(client.owner(), client.caller(), command, completion, this::end);
+            propose(command, completion);
         });
+    }
+
+    /** Guarded by the state lock. */
+    private void propose(Command command, WriteCompletion completion) {
+        Reply.Rejection rejection = heartbeats.unready(command instanceof Command.AttachSession);
+        if (state.current().move().isRunning()) {
+            end(MOVING);
+        } else if (rejection == null) {
+            handshake.begin(client.owner(), client.caller(), command, completion, this::end);
+        } else if (heartbeats.expectsContact()) {
+            handshake.postpone(() -> propose(command, completion));
+        } else {
+            end(rejection);
+        }
     }
 
     /** The session was opened or attached: from now on its events go to this stream. */
@@ -190,9 +199,7 @@ public final class SessionStream {
         begun.identity().expireWith(initial);
         outbox.offer(new OutboundFrame.Opened(
                 attached.sessionId(), secret, attached.timeoutMs(), session.ephemeralsMax(), root.zxid()));
-        if (!heartbeats.contact().applied(handshake.begunNanos())) {
-            outbox.offer(new OutboundFrame.ContactChanged(false));
-        }
+        heartbeats.contact().applied(handshake.begunNanos());
         held.run(begun);
     }
 
@@ -227,11 +234,27 @@ public final class SessionStream {
             return null;
         }
         StreamRequests attached = held.open();
-        if (attached != null) {
+        if (attached == null) {
+            whenAttached(to -> to.submit(xid, writeNumber, request), request.weight());
+        } else if (heartbeats.contact().isInContact() || !needsCurrentState(request, attached.connection())) {
             return attached.submit(xid, writeNumber, request);
+        } else {
+            state.locked(() -> end(ContactMonitor.BEHIND));
         }
-        whenAttached(to -> to.submit(xid, writeNumber, request), request.weight());
         return null;
+    }
+
+    /**
+     * Whether an outdated state could make a write fail permanently: its feature level may be too low, or its policy
+     * may not name one of the caller's groups, which the log would then omit.
+     */
+    private boolean needsCurrentState(CheckedRequest request, SessionConnection connection) {
+        MachineState root = state.current();
+        Caller caller = connection.caller();
+        return request.request() instanceof Request.Write
+                && (request.rejection() == null
+                        ? !root.access().withoutUnnamedGroups(caller).equals(caller)
+                        : root.featureLevel() < FeatureLevel.KNOWN);
     }
 
     /**

@@ -51,7 +51,9 @@ final class StreamOrder {
         this.share = share;
         this.lane = lane;
         this.requestsMax = 2 * config.get(Settings.WRITES_IN_FLIGHT_MAX);
-        this.timeoutMs = config.get(Settings.REQUEST_TIMEOUT);
+        // A ZooKeeper client would lose its connection with the request, so it waits as long as its session allows.
+        this.timeoutMs = Math.max(
+                config.get(Settings.REQUEST_TIMEOUT), connection.kind().repeatsRequests() ? 0 : connection.timeoutMs());
     }
 
     /** Whether no request of the stream waits. Needs no lock. */

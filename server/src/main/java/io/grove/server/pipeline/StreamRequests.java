@@ -171,8 +171,11 @@ final class StreamRequests {
             order.respond(
                     admitted, UnaryCalls.LINEARIZABLE, root -> ServerResponse.at(root.zxid(), new Reply.Synced()));
         } else if (request instanceof Request.AddWatch add) {
-            ReadOptions options =
-                    new ReadOptions(Consistency.STALE, add.fromZxid().orElse(0));
+            // A denial is final, so it must not rest on the policy of a member without contact.
+            boolean isDenied = add.watch().denial(state.current().accessOf(connection.caller())) != null;
+            ReadOptions options = new ReadOptions(
+                    isDenied ? Consistency.SESSION : Consistency.STALE,
+                    add.fromZxid().orElse(0));
             boolean isResumed = isResuming;
             order.respond(admitted, options, root -> watches.add(root, add, isResumed));
         } else if (request instanceof Request.RearmWatches rearm) {

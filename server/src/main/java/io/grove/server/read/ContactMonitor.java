@@ -4,7 +4,6 @@ import io.grove.replication.ReplicatedLog;
 import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply;
 import io.grove.server.session.ConfirmationTimes;
-import io.grove.server.session.SessionRegistry;
 import io.grove.server.time.Ticker;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -14,18 +13,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks whether this member keeps up with a leader that has a majority. The Raft role does not prove that: a leader
  * may be cut off, and a follower may receive from a leader that it cannot reach. So a member has contact only while the
- * leader has confirmed one of its recent activity reports, and while it applies the log in time. Otherwise it notifies
- * its clients and serves only STALE reads, so that no client mistakes stale data for current data.
+ * leader has confirmed one of its recent activity reports, and while it applies the log in time. Otherwise it serves
+ * only STALE reads, so that no client mistakes stale data for current data.
  */
 public final class ContactMonitor {
+    /**
+     * The minimum number of activity reports per staleness limit, and per timeout of this member's internal sessions.
+     */
+    public static final int PROBES = 4;
+
     /** The retryable error from a member whose state may be too old. */
     public static final Reply.Rejection BEHIND = Reply.Rejection.of(
             RejectionReason.NO_LEADER, "this member has not caught up with the leader: try another member");
 
-    private final SessionRegistry registry;
     private final Ticker ticker;
     private final long stalenessMaxMs;
     private final long unconfirmedMaxMs;
+    private final long gapMaxMs;
     private volatile boolean isInContact;
     /** The latest time such that everything committed by then is applied here, as a write of this member has proved. */
     private @Nullable Long currentAtNanos;
@@ -33,15 +37,20 @@ public final class ContactMonitor {
     /** When this member made the newest activity report that a leader has confirmed. */
     private volatile @Nullable Long confirmedAtNanos;
 
+    // When the last confirmation arrived, and the first one after a gap. Used by the thread that reports them.
+    private @Nullable Long lastArrivalNanos;
+    private long firstArrivalNanos;
+    private volatile boolean wasLagging;
+
     private volatile @Nullable LongSupplier staleMs;
 
     private volatile BooleanSupplier restored = () -> true;
 
-    public ContactMonitor(SessionRegistry registry, Ticker ticker, long stalenessMaxMs, ConfirmationTimes times) {
-        this.registry = registry;
+    public ContactMonitor(Ticker ticker, long stalenessMaxMs, ConfirmationTimes times) {
         this.ticker = ticker;
         this.stalenessMaxMs = stalenessMaxMs;
         this.unconfirmedMaxMs = Math.max(stalenessMaxMs, times.overdueMs());
+        this.gapMaxMs = stalenessMaxMs / PROBES + times.overdueMs();
     }
 
     /** Whether the member has contact with a leader, also if no check has noticed it yet. Needs no lock. */
@@ -88,6 +97,19 @@ public final class ContactMonitor {
         if (known == null || reportedNanos - known > 0) {
             confirmedAtNanos = reportedNanos;
         }
+        if (lastArrivalNanos == null || ageMs(lastArrivalNanos) > gapMaxMs) {
+            firstArrivalNanos = ticker.nanos();
+        }
+        lastArrivalNanos = ticker.nanos();
+        wasLagging = !isInContact() && ageMs(firstArrivalNanos) > stalenessMaxMs;
+    }
+
+    /**
+     * Whether this member has no contact although confirmations have been arriving for the whole staleness limit. The
+     * ensemble works then, so its clients are better off at another member. Needs no lock.
+     */
+    public boolean isLagging() {
+        return wasLagging && !isInContact();
     }
 
     /** Sets the check for whether the member can serve its state; the default is true. */
@@ -115,14 +137,12 @@ public final class ContactMonitor {
     /**
      * A write that this member requested at this time is applied here, and so is everything that was committed before.
      * The Raft log's status may show that only a little later. Guarded by the state lock.
-     *
-     * @return whether the member has contact
      */
-    public boolean applied(long askedNanos) {
+    public void applied(long askedNanos) {
         if (currentAtNanos == null || askedNanos - currentAtNanos > 0) {
             currentAtNanos = askedNanos;
         }
-        return check();
+        check();
     }
 
     /** Checks again, and returns whether the member has contact. Guarded by the state lock. */
@@ -130,11 +150,7 @@ public final class ContactMonitor {
         if (staleMs == null) {
             return false;
         }
-        boolean now = isFresh() || (currentAtNanos != null && ageMs(currentAtNanos) <= stalenessMaxMs);
-        if (now != isInContact) {
-            isInContact = now;
-            registry.contactChanged(now);
-        }
-        return now;
+        isInContact = isFresh() || (currentAtNanos != null && ageMs(currentAtNanos) <= stalenessMaxMs);
+        return isInContact;
     }
 }

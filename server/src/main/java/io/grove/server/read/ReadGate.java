@@ -57,14 +57,18 @@ public final class ReadGate {
         pass(options, null, timeoutMs, then, rejected);
     }
 
-    /** Like the other overload, for a session's read. The leader renews the session if the read is linearizable. */
+    /**
+     * Like the other overload, for a read on a session stream. Without contact, a SESSION read waits for a read index
+     * round, because its client cannot try another member without giving up the stream. A round renews the session.
+     */
     public void pass(
             ReadOptions options,
             @Nullable SessionConnection reader,
             long timeoutMs,
             Consumer<MachineState> then,
             Consumer<Reply.Rejection> rejected) {
-        if (options.consistency() == Consistency.SESSION && !contact.isInContact()) {
+        boolean lacksContact = options.consistency() == Consistency.SESSION && !contact.isInContact();
+        if (lacksContact && reader == null) {
             rejected.accept(Reply.Rejection.of(
                     RejectionReason.STALE_READ_REFUSED,
                     "this member has lost contact with the ensemble and serves only STALE reads"));
@@ -77,7 +81,8 @@ public final class ReadGate {
                             + " added to the ensemble"));
             return;
         }
-        new Passage(options, then, rejected).begin(reader, timeoutMs);
+        ReadOptions needed = lacksContact ? new ReadOptions(Consistency.LINEARIZABLE, options.minZxid()) : options;
+        new Passage(needed, then, rejected).begin(reader, timeoutMs);
     }
 
     /** The wait of one read. */

@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Reports to the leader, every tick, which sessions have sent data to this member, because heartbeats are not commands.
  * A heartbeat is acknowledged only after the leader's confirmation (LEASE_WITHIN_SESSION). A session is in every report
- * until one of those reports is confirmed; when that takes too long, its client is disconnected, so that it can reach
- * another member in time. A member without clients sends an empty report periodically, which proves its contact.
+ * until one of those reports is confirmed; when its timeout allows no longer wait, its client is disconnected, so that
+ * it can reach another member in time. A member without clients sends an empty report periodically, which proves its contact.
  *
  * <p>Thread-safe. A thread of its own does all the work and takes no lock for long, because under high load the state
  * lock may be busy, and the reports would be late.
@@ -42,18 +42,22 @@ public final class ActivityReporter {
     /** Since when this member has been waiting for the current leader's next confirmation; null if it is not. */
     private volatile @Nullable Long unconfirmedSince;
 
+    /** When the leader last changed; null if it has not. */
+    private volatile @Nullable Long leaderChangedNanos;
+
+    /** When this member last continued after a pause; null if it has had none. */
+    private volatile @Nullable Long resumedNanos;
+
+    private volatile long lastTickNanos;
+
     // Used by the reporter's own thread only.
     private final Map<Renewal, ArrayDeque<Activity>> waiting = new LinkedHashMap<>();
     private final Set<SessionId> unsent = new LinkedHashSet<>();
     private long lastStamp;
     private long confirmedStamp;
-    private long lastTickNanos;
 
     /** When the last new confirmation arrived; null before the first. */
     private @Nullable Long confirmedNanos;
-
-    /** When this member last continued after a pause; null if it has had none. */
-    private @Nullable Long resumedNanos;
 
     private long ticksSinceReport;
 
@@ -69,8 +73,12 @@ public final class ActivityReporter {
     public record Ports(
             ActivitySink sink, Scheduler thread, Ticker ticker, Supplier<List<SessionId>> own, LongConsumer contact) {}
 
-    /** A client's activity between the previous report and the report with this stamp. */
-    private record Activity(long stamp, int heartbeats) {}
+    /**
+     * A client's activity between the previous report and the report with this stamp.
+     *
+     * @param dueNanos when the wait for its confirmation begins to count
+     */
+    private record Activity(long stamp, int heartbeats, long dueNanos) {}
 
     /**
      * Reports the sessions in this registry.
@@ -121,6 +129,7 @@ public final class ActivityReporter {
 
     /** The leader has changed, or is unknown. Sends an urgent report immediately. */
     public void leaderChanged() {
+        leaderChangedNanos = ports.ticker().nanos();
         unconfirmedSince = null;
         ports.thread()
                 .schedule(
@@ -141,6 +150,15 @@ public final class ActivityReporter {
         return since != null && ageMs(since) > times.overdueMs();
     }
 
+    /** Whether this member has only just learned of its leader, or continued after a pause. */
+    public boolean isRecovering() {
+        return !isRecent(lastTickNanos) || isRecent(resumedNanos) || isRecent(leaderChangedNanos);
+    }
+
+    private boolean isRecent(@Nullable Long nanos) {
+        return nanos != null && ageMs(nanos) < times.overdueMs();
+    }
+
     private long ageMs(long stamp) {
         return TimeUnit.NANOSECONDS.toMillis(ports.ticker().nanos() - stamp);
     }
@@ -152,9 +170,9 @@ public final class ActivityReporter {
         }
         lastTickNanos = nowNanos;
         long stamp = nowNanos - lastStamp > 0 ? nowNanos : lastStamp + 1;
-        registry.takeAlive(nowNanos, client -> note(client, stamp), unsent);
+        registry.takeAlive(nowNanos, (client, previousNanos) -> note(client, stamp, previousNanos), unsent);
         for (Renewal call = calls.poll(); call != null; call = calls.poll()) {
-            note(call, stamp);
+            note(call, stamp, stamp);
         }
         disconnectUnconfirmed();
         boolean isProbeDue = ticksSinceReport >= probeTicks || unconfirmedSince != null;
@@ -176,14 +194,29 @@ public final class ActivityReporter {
         }
     }
 
-    private void note(Renewal client, long stamp) {
+    /**
+     * A client that sends requests can wait as long as an idle one, whose next heartbeat would have come a third of the
+     * timeout after its previous activity.
+     */
+    private void note(Renewal client, long stamp, long previousNanos) {
+        int heartbeats = client.takeHeartbeats();
+        long earlyNanos = previousNanos + TimeUnit.MILLISECONDS.toNanos(client.timeoutMs() / 3) - stamp;
         waiting.computeIfAbsent(client, unused -> new ArrayDeque<>(1))
-                .addLast(new Activity(stamp, client.takeHeartbeats()));
+                .addLast(new Activity(stamp, heartbeats, heartbeats > 0 ? stamp : stamp + Math.max(0, earlyNanos)));
+    }
+
+    private boolean isLate(long timeoutMs, ArrayDeque<Activity> unconfirmed, long silentMs) {
+        long dueNanos = unconfirmed.getFirst().dueNanos();
+        for (Activity activity : unconfirmed) {
+            dueNanos = activity.dueNanos() - dueNanos < 0 ? activity.dueNanos() : dueNanos;
+        }
+        return times.isLate(timeoutMs, ageMs(dueNanos), silentMs)
+                || times.isOutdated(timeoutMs, ageMs(unconfirmed.getLast().stamp()));
     }
 
     private void disconnectUnconfirmed() {
         // A member that was paused has had no chance to get a confirmation, and usually gets one at once.
-        boolean hasJustResumed = resumedNanos != null && ageMs(resumedNanos) < times.overdueMs();
+        boolean hasJustResumed = isRecent(resumedNanos);
         long silentMs = confirmedNanos == null ? Long.MAX_VALUE : ageMs(confirmedNanos);
         int late = 0;
         for (Iterator<Map.Entry<Renewal, ArrayDeque<Activity>>> all =
@@ -192,9 +225,7 @@ public final class ActivityReporter {
             Map.Entry<Renewal, ArrayDeque<Activity>> entry = all.next();
             Renewal client = entry.getKey();
             boolean isOver = client.isOver();
-            boolean isLate = times.isLate(
-                    client.timeoutMs(), ageMs(entry.getValue().getFirst().stamp()), silentMs);
-            if (isOver || (isLate && !hasJustResumed)) {
+            if (isOver || (!hasJustResumed && isLate(client.timeoutMs(), entry.getValue(), silentMs))) {
                 all.remove();
                 client.abandon();
                 unsent.add(client.sessionId());

@@ -16,21 +16,26 @@ public record ConfirmationTimes(long tickMs) {
 
     private static final long LIMIT_MIN_MS = 750;
 
+    /** A short session reserves this time for reconnecting, which is no faster for a shorter timeout. */
+    private static final long RECONNECT_MS = 2_000;
+
     /** The age at which an unconfirmed report indicates a failure. */
     public long overdueMs() {
         return Math.max(LIMIT_MIN_MS, 3 * tickMs);
     }
 
     /**
-     * How long a member keeps a client whose session it cannot confirm. An idle client sends its heartbeat after a
-     * third of the timeout, so that more than two fifths are left to reach another member.
+     * How long a client waits for the confirmation of a heartbeat. A member cannot tell a short outage of the majority
+     * from its own partition, so this is the longest wait after which a lock holder can still try a silent member, and
+     * reach a working one, before only a fifth of its lease is left.
      */
     public long limitMs(long timeoutMs) {
-        return Math.max(overdueMs(), timeoutMs / 5);
+        long longestMs = Math.min(timeoutMs * 3 / 10, timeoutMs / 2 - RECONNECT_MS);
+        return Math.max(overdueMs(), Math.max(timeoutMs / 5, longestMs));
     }
 
     /**
-     * Whether a member gives up a client whose activity has waited this long for its confirmation. While other
+     * Whether a member gives up a client whose heartbeat has waited this long for its confirmation. While other
      * confirmations keep arriving, the member is not cut off but behind a slow link, and the client may wait for half
      * of its timeout.
      *
@@ -40,6 +45,11 @@ public record ConfirmationTimes(long tickMs) {
     public boolean isLate(long timeoutMs, long waitedMs, long silentMs) {
         long limitMs = limitMs(timeoutMs);
         return waitedMs >= limitMs && (silentMs >= limitMs - 2 * tickMs || waitedMs >= timeoutMs / 2);
+    }
+
+    /** Whether a client's last frame is too old to renew its session in further reports (DEAD_SESSIONS_EXPIRE). */
+    public boolean isOutdated(long timeoutMs, long frameAgeMs) {
+        return frameAgeMs >= Math.max(overdueMs(), timeoutMs / 2);
     }
 
     /**

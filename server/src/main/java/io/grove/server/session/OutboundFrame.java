@@ -70,13 +70,6 @@ public sealed interface OutboundFrame {
     record Progress(long zxid) implements OutboundFrame {}
 
     /**
-     * The member has lost or regained contact with a leader.
-     *
-     * @param inContact whether it has contact
-     */
-    record ContactChanged(boolean inContact) implements OutboundFrame {}
-
-    /**
      * The session was closed, or kept for another client to attach, as its client requested. The last frame.
      *
      * @param zxid zxid of that command

@@ -214,6 +214,11 @@ public final class SessionConnection implements WatchSink, Renewal {
         }
     }
 
+    /** When {@link #checkSilence} last saw data, or was first called. Only its thread calls this. */
+    long silentSinceNanos(long nowNanos) {
+        return silentSinceNanos == null ? nowNanos : silentSinceNanos;
+    }
+
     /** Whether the client has sent data since the last call. */
     boolean takeActivity() {
         boolean alive = hasSentData;

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 
 /**
  * The sessions that are attached at this member, each with one connection. A connection ends only because of the log:
@@ -107,10 +107,10 @@ public final class SessionRegistry {
         return List.copyOf(connections.values());
     }
 
-    /** Notifies all connections whether this member has contact with a leader. */
-    public void contactChanged(boolean inContact) {
-        for (SessionConnection connection : List.copyOf(connections.values())) {
-            connection.outbox().offer(new OutboundFrame.ContactChanged(inContact));
+    /** Makes all clients reconnect elsewhere. Each endpoint releases its stream when it has sent the rejection. */
+    public void sendAway(Reply.Rejection rejection) {
+        for (SessionConnection connection : connections.values()) {
+            connection.outbox().offer(new OutboundFrame.Ended(rejection));
         }
     }
 
@@ -126,15 +126,16 @@ public final class SessionRegistry {
      * Takes the heartbeats since the last call. Needs no lock, because heartbeats must not wait.
      *
      * @param nowNanos the time by the monotonic clock
-     * @param attached receives the connections that have sent data
+     * @param attached receives the connections that have sent data, each with the time of its previous data
      * @param others receives the sessions without a connection
      */
-    void takeAlive(long nowNanos, Consumer<SessionConnection> attached, Set<SessionId> others) {
+    void takeAlive(long nowNanos, ObjLongConsumer<SessionConnection> attached, Set<SessionId> others) {
         for (SessionConnection connection : connections.values()) {
             boolean hasSent = connection.takeActivity();
+            long previousNanos = connection.silentSinceNanos(nowNanos);
             connection.checkSilence(nowNanos, hasSent);
             if (hasSent) {
-                attached.accept(connection);
+                attached.accept(connection, previousNanos);
             }
         }
         for (SessionId sessionId : List.copyOf(keptAlive)) {

@@ -3,7 +3,6 @@ package io.grove.server.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.server.session.ConfirmationTimes;
-import io.grove.server.session.SessionRegistry;
 import io.grove.server.sim.SimTime;
 import org.junit.jupiter.api.Test;
 
@@ -11,8 +10,7 @@ class ContactMonitorTest {
     private static final long STALENESS_MAX_MS = 5_000;
 
     private final SimTime time = new SimTime();
-    private final ContactMonitor monitor =
-            new ContactMonitor(new SessionRegistry(), time, STALENESS_MAX_MS, new ConfirmationTimes(250));
+    private final ContactMonitor monitor = new ContactMonitor(time, STALENESS_MAX_MS, new ConfirmationTimes(250));
     private long staleMs = -1;
 
     @Test
@@ -59,8 +57,9 @@ class ContactMonitorTest {
         long askedNanos = time.nanos();
         time.advance(1_000);
 
-        assertThat(monitor.applied(askedNanos)).isTrue();
-        assertThat(monitor.applied(0)).as("an older one changes nothing").isTrue();
+        monitor.applied(askedNanos);
+        monitor.applied(0);
+        assertThat(monitor.isInContact()).as("an older one changes nothing").isTrue();
 
         time.advance(STALENESS_MAX_MS - 1_000);
         assertThat(monitor.check()).isTrue();

@@ -51,8 +51,8 @@ class ActivityReporterTest {
 
     @Test
     void aClientWaitsLongerOnlyWhileConfirmationsKeepArriving() {
-        assertThat(times.isLate(10_000, 1_999, 5_000)).isFalse();
-        assertThat(times.isLate(10_000, 2_000, 2_000 - 2 * TICK_MS)).isTrue();
+        assertThat(times.isLate(10_000, 2_999, 5_000)).isFalse();
+        assertThat(times.isLate(10_000, 3_000, 3_000 - 2 * TICK_MS)).isTrue();
         assertThat(times.isLate(10_000, 4_999, 1_000)).isFalse();
         assertThat(times.isLate(10_000, 5_000, 0)).isTrue();
     }

@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class ConfirmationsTest {
     private static final long TIMEOUT_MS = 10_000;
+    private static final long LIMIT_MS = 3_000;
     private static final long TICK_MS = 250;
     private static final long STALENESS_MAX_MS = 5_000;
     private static final int FOREVER_MS = 600_000;
@@ -88,7 +89,7 @@ class ConfirmationsTest {
 
         stream.heartbeat();
         CompletableFuture<ServerResponse> call = node.core().pipeline().keepAlive(session, FOREVER_MS);
-        ensemble.time.advance(TIMEOUT_MS / 5 - 1);
+        ensemble.time.advance(LIMIT_MS - 1);
         assertThat(frames(stream)).isEmpty();
         assertThat(call).isNotDone();
 
@@ -100,7 +101,7 @@ class ConfirmationsTest {
         again.attach(session, 0);
         assertThat(frames(again)).containsExactly(SENT_AWAY);
 
-        ensemble.time.advance(STALENESS_MAX_MS - TIMEOUT_MS / 5);
+        ensemble.time.advance(STALENESS_MAX_MS - LIMIT_MS);
         assertThat(node.core().isInContact()).isFalse();
         assertThat(node.core().staleMs()).isGreaterThan(STALENESS_MAX_MS);
 

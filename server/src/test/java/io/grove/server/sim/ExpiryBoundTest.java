@@ -121,6 +121,23 @@ class ExpiryBoundTest {
         expiresInTime(dead, 9_000);
     }
 
+    /** A request may wait longer for its confirmation than a heartbeat, and is reported again meanwhile. */
+    @Test
+    void unconfirmedRequestDoesNotDelayExpiry() {
+        SessionStream holder = connect(follower);
+        Credential dead = open(holder);
+        ensemble.time.advance(1_000);
+        holder.alive();
+        ensemble.time.advance(500);
+        ensemble.peers.deaf().add(follower.id());
+
+        holder.alive();
+
+        ensemble.time.advance(TIMEOUT_MS / 2 + 500);
+        assertThat(ConfirmationsTest.frames(holder)).last().isInstanceOf(OutboundFrame.Ended.class);
+        expiresInTime(dead, TIMEOUT_MS / 2 + 500);
+    }
+
     @Test
     void attachResentAfterItsClientLeftDoesNotDelayExpiry() {
         Credential dead = open(connect(node(true)));
@@ -169,6 +186,8 @@ class ExpiryBoundTest {
     /** The client treats the response as proof that its session is alive, although the response renewed nothing. */
     @Test
     void silentZooKeeperClientIsDisconnectedAfterALateResponse() {
+        ensemble = SimEnsemble.withDefaultTiming(1, config -> config.with(Settings.STALENESS_MAX, 9_000L));
+        settle();
         SessionStream holder = connectZooKeeper();
         open(holder);
         ensemble.log.stall(follower.id());

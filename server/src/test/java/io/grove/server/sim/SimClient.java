@@ -351,10 +351,6 @@ final class SimClient implements SimTransport.Listener {
             ordered(progress.zxid());
             ensemble.expiries.heartbeatConfirmed(sessionId, heartbeatsMs.removeFirst());
             liveWatches().forEach(watch -> watch.progress(progress.zxid(), progress, receiver));
-        } else if (frame instanceof OutboundFrame.ContactChanged contact) {
-            if (!contact.inContact()) {
-                cut();
-            }
         } else if (frame instanceof OutboundFrame.Ended ended) {
             ended(ended.rejection());
         } else {

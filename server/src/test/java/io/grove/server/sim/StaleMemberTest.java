@@ -10,14 +10,17 @@ import io.grove.server.config.Settings;
 import io.grove.server.pipeline.Credentials;
 import io.grove.server.pipeline.Proof;
 import io.grove.server.pipeline.RequestPipeline;
+import io.grove.server.pipeline.SessionStream;
 import io.grove.server.pipeline.WatchStream;
 import io.grove.server.read.ContactMonitor;
+import io.grove.server.request.OpenSessionParams;
 import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply;
 import io.grove.server.request.Request;
 import io.grove.server.request.ServerResponse;
 import io.grove.server.security.PasswordGuard;
 import io.grove.server.session.OutboundFrame;
+import io.grove.server.session.ResponseEncoder;
 import io.grove.server.watch.Watch;
 import io.grove.server.watch.WatchMode;
 import io.grove.testing.States;
@@ -29,6 +32,7 @@ import io.grove.tree.SessionId;
 import io.grove.tree.SystemPaths;
 import io.grove.tree.ZnodePath;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
@@ -151,6 +155,54 @@ class StaleMemberTest {
         catchUp();
 
         assertThat(reply(write)).isEqualTo(ContactMonitor.BEHIND);
+    }
+
+    @Test
+    void aStreamEndsInsteadOfProposingAWriteWithoutAGroupThatWasBoundMeanwhile() {
+        Identity group = new Identity(Identity.GROUP, "issuer/team");
+        closePath();
+        SessionStream stream = openAtStale(Caller.ANONYMOUS.with(group));
+        ensemble.log.cut(stale.id());
+        bind(group);
+        stayWithoutContact(stream);
+
+        stream.submit(1, 1, new Request.Write(States.create("/closed/a", null), null));
+
+        assertThat(stream.outbox().poll()).isEqualTo(new OutboundFrame.Ended(ContactMonitor.BEHIND));
+    }
+
+    @Test
+    void aSessionsWatchWaitsForAGrantThatWasGivenMeanwhile() {
+        Identity group = new Identity(Identity.GROUP, "issuer/team");
+        closePath();
+        SessionStream stream = openAtStale(Caller.ANONYMOUS.with(group));
+        ensemble.log.cut(stale.id());
+        bind(group);
+        stayWithoutContact(stream);
+
+        stream.submit(1, 0, new Request.AddWatch(new Watch(1, CLOSED, WatchMode.PERSISTENT), OptionalLong.empty()));
+        catchUp();
+
+        assertThat(ConfirmationsTest.frames(stream))
+                .filteredOn(frame -> !(frame instanceof OutboundFrame.Progress))
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        OutboundFrame.ResponseFrame.class,
+                        frame -> assertThat(frame.response().isRejected()).isFalse());
+    }
+
+    private SessionStream openAtStale(Caller caller) {
+        SessionStream stream = stale.core().pipeline().connect(caller, ensemble.time, () -> {}, ResponseEncoder.NONE);
+        stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "test", Map.of()));
+        ensemble.time.advance(SOON_MS);
+        assertThat(stream.outbox().poll()).isInstanceOf(OutboundFrame.Opened.class);
+        return stream;
+    }
+
+    private void stayWithoutContact(SessionStream stream) {
+        ensemble.time.advance(CONTACT_LOST_MS - 2 * SOON_MS);
+        assertThat(stale.core().isInContact()).isFalse();
+        assertThat(stream.outbox().poll()).isNull();
     }
 
     @Test

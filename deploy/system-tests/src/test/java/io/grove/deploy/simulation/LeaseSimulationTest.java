@@ -98,12 +98,11 @@ class LeaseSimulationTest {
      */
     @ParameterizedTest
     @CsvSource({"CUT_OFF,false", "CUT_OFF,true", "MUTE,false", "DEAF,false", "UNDIALABLE,false", "STOP,false"})
-    void holderThatReachesMajorityKeepsAFifthOfSixSecondLease(Fault fault, boolean isHostSilent) {
-        Duration timeout = Duration.ofSeconds(6);
+    void holderThatReachesMajorityKeepsAFifthOfItsLease(Fault fault, boolean isHostSilent) {
         for (long seed = 1; seed <= SEEDS / 3; seed++) {
             LeaseRun run = new LeaseRun(seed);
-            for (int i = 0; i < 6; i++) {
-                run.hold(ALL, timeout);
+            for (int seconds : new int[] {6, 6, 6, 6, 8, 10, 10, 10}) {
+                run.hold(ALL, Duration.ofSeconds(seconds));
                 run.ensemble.time.advance(run.ensemble.random.nextInt(1_000));
             }
             run.ensemble.time.advance(1_000);
@@ -115,7 +114,7 @@ class LeaseSimulationTest {
             run.ensemble.time.advance(SPAN_MAX_MS - 1);
 
             for (Holder holder : run.holders) {
-                assertThat(holder.leastRemaining).as("seed %s", seed).isGreaterThan(timeout.dividedBy(5));
+                assertThat(holder.leastRemaining).as("seed %s", seed).isGreaterThan(holder.timeout.dividedBy(5));
             }
         }
     }

@@ -3,7 +3,6 @@ package io.grove.server.endpoint.grpc;
 import com.google.protobuf.UnknownFieldSet;
 import io.grove.api.v1.Closed;
 import io.grove.api.v1.ConnectResponse;
-import io.grove.api.v1.ContactChanged;
 import io.grove.api.v1.HeartbeatAck;
 import io.grove.api.v1.Item;
 import io.grove.api.v1.Items;
@@ -197,8 +196,6 @@ final class SessionDrain {
             response.setHeartbeatAck(
                     HeartbeatAck.newBuilder().setZxid(progress.zxid()).addAllMembers(members.takeUpdate(source)));
             members.advice(source).ifPresent(response.getHeartbeatAckBuilder()::setZoneAdvice);
-        } else if (frame instanceof OutboundFrame.ContactChanged changed) {
-            response.setContactChanged(ContactChanged.newBuilder().setInContact(changed.inContact()));
         } else if (frame instanceof OutboundFrame.Closed closed) {
             response.setClosed(Closed.newBuilder().setZxid(closed.zxid()));
         }

@@ -143,8 +143,6 @@ final class ResponseWriter {
         } else if (frame instanceof OutboundFrame.Ended ended) {
             times.ended(ended.rejection());
             ended(ended.rejection());
-        } else if (frame instanceof OutboundFrame.ContactChanged changed && !changed.inContact()) {
-            cutOff("this member has lost the leader"); // Like a ZooKeeper server without a quorum.
         }
     }
 
