@@ -50,6 +50,10 @@ interface LocalLog {
         return false;
     }
 
+    default long diskBlockedMs() {
+        return 0;
+    }
+
     default int featureLevel() {
         return FeatureLevel.FIRST;
     }

@@ -284,6 +284,11 @@ public final class RatisNode implements ReplicatedLog, MembershipLog, Succession
     }
 
     @Override
+    public long diskBlockedMs() {
+        return log.diskBlockedMs();
+    }
+
+    @Override
     public int batchBytesMax() {
         return settings.storage().log().batchBytesMax();
     }

@@ -136,6 +136,11 @@ final class RunningLog implements LocalLog {
                 contact.staleMs());
     }
 
+    @Override
+    public long diskBlockedMs() {
+        return maintenance.disk().blockedMs();
+    }
+
     private Role role(DivisionInfo info) {
         if (info.getLifeCycleState() != LifeCycle.State.RUNNING
                 || division.getStateMachine().getLifeCycleState() != LifeCycle.State.RUNNING) {

@@ -63,6 +63,11 @@ public interface ReplicatedLog extends AutoCloseable {
         return true;
     }
 
+    /** How long this member's disk has been blocking a write, in milliseconds; 0 if it is not. Needs no lock. */
+    default long diskBlockedMs() {
+        return 0;
+    }
+
     /** Largest encoded size of a batch in bytes. */
     int batchBytesMax();
 

@@ -183,7 +183,7 @@ public final class MemberCore {
                 if (!contact.check()) {
                     pipeline.endWatchStreams(ContactMonitor.BEHIND);
                 }
-                if (contact.isLagging()) {
+                if (contact.isLagging(log.diskBlockedMs())) {
                     registry.sendAway(ContactMonitor.BEHIND);
                 }
                 writes.tick();

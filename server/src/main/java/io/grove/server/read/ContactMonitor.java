@@ -105,11 +105,12 @@ public final class ContactMonitor {
     }
 
     /**
-     * Whether this member has no contact although confirmations have been arriving for the whole staleness limit. The
-     * ensemble works then, so its clients are better off at another member. Needs no lock.
+     * Whether this member itself is the reason for its lack of contact, so that its clients are better off elsewhere:
+     * confirmations have been arriving for the whole staleness limit, or its disk has stalled. A member that cannot
+     * store a new term learns of no leader, and gets no confirmations. Needs no lock.
      */
-    public boolean isLagging() {
-        return wasLagging && !isInContact();
+    public boolean isLagging(long diskBlockedMs) {
+        return (wasLagging || diskBlockedMs >= stalenessMaxMs / 2) && !isInContact();
     }
 
     /** Sets the check for whether the member can serve its state; the default is true. */

@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
  * Reports to the leader, every tick, which sessions have sent data to this member, because heartbeats are not commands.
  * A heartbeat is acknowledged only after the leader's confirmation (LEASE_WITHIN_SESSION). A session is in every report
  * until one of those reports is confirmed; when its timeout allows no longer wait, its client is disconnected, so that
- * it can reach another member in time. A member without clients sends an empty report periodically, which proves its contact.
+ * it can reach another member in time. A member without clients sends an empty report periodically, which proves its
+ * contact.
  *
  * <p>Thread-safe. A thread of its own does all the work and takes no lock for long, because under high load the state
  * lock may be busy, and the reports would be late.

@@ -46,6 +46,31 @@ class ContactMonitorTest {
         assertThat(monitor.check()).isFalse();
     }
 
+    @Test
+    void memberLagsOnlyAfterItHasHadTimeToCatchUp() {
+        staleMs = 60_000;
+        monitor.start(() -> staleMs);
+        confirmFor(STALENESS_MAX_MS);
+        assertThat(monitor.isLagging(0)).isFalse();
+
+        time.advance(STALENESS_MAX_MS);
+        confirmFor(STALENESS_MAX_MS);
+        assertThat(monitor.isLagging(0)).as("an outage restarts the time").isFalse();
+
+        confirmFor(2_000);
+        assertThat(monitor.isLagging(0)).isTrue();
+
+        staleMs = 0;
+        assertThat(monitor.isLagging(60_000)).as("contact outweighs a stall").isFalse();
+    }
+
+    private void confirmFor(long ms) {
+        for (long passedMs = 0; passedMs < ms; passedMs += 1_000) {
+            time.advance(1_000);
+            monitor.confirmed(time.nanos());
+        }
+    }
+
     /**
      * An applied write must count as contact with the leader, or a client that has just attached to a restarted member
      * would be disconnected.

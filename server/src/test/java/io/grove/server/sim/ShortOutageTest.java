@@ -110,32 +110,17 @@ class ShortOutageTest {
         assertThat(frames(stream)).containsExactly(new OutboundFrame.Ended(Renewal.UNCONFIRMED));
     }
 
+    /** Such a member cannot store its successor's term, so it learns of no leader. */
     @Test
-    void memberThatLagsBehindAWorkingEnsembleDisconnectsItsClients() {
-        SessionStream stream = open(ClientKind.ZOOKEEPER, LONG_TIMEOUT_MS);
-        ensemble.time.advance(5_000);
+    void leaderWhoseDiskStallsDisconnectsItsClientsWhenItLosesContact() {
+        SimNode leader = node(true);
+        SessionStream stream = connect(leader, ClientKind.ZOOKEEPER);
+        credential(stream, LONG_TIMEOUT_MS);
 
-        ensemble.log.stall(follower.id());
-        var unused = node(true).core().pipeline().markTime(1_000);
+        new Nemesis(ensemble).inflict(Fault.DISK_STALL, leader, 60_000);
         ensemble.time.advance(7_000);
 
         assertThat(frames(stream)).containsExactly(new OutboundFrame.Ended(ContactMonitor.BEHIND));
-    }
-
-    @Test
-    void memberHasTimeToCatchUpAfterAnOutage() {
-        SessionStream stream = open(ClientKind.ZOOKEEPER, LONG_TIMEOUT_MS);
-        ensemble.time.advance(5_000);
-        ensemble.log.stall(follower.id());
-        var unused = node(true).core().pipeline().markTime(1_000);
-        new Nemesis(ensemble).inflict(Fault.MUTE, follower, 6_000);
-
-        ensemble.time.advance(10_000);
-        assertThat(follower.core().isInContact()).isFalse();
-        recover();
-
-        assertThat(follower.core().isInContact()).isTrue();
-        assertThat(frames(stream)).isEmpty();
     }
 
     /** A rejected client would go on to the leader, which is ready first. */

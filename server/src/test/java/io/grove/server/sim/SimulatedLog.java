@@ -199,7 +199,9 @@ public final class SimulatedLog {
 
     /** Stalls the member's disk until the member is healed. */
     void stall(MemberId id) {
-        replica(id).absences.add(Absence.STALLED);
+        if (replica(id).absences.add(Absence.STALLED)) {
+            replica(id).stalledAtMs = time.nowMs();
+        }
     }
 
     /** Sets whether the member is still replaying its log after a start. */
@@ -324,6 +326,7 @@ public final class SimulatedLog {
         private boolean isApplyScheduled;
         private boolean isFalsified;
         private long lastCommitMs;
+        private long stalledAtMs;
         private long heardMs = -1;
         private long freshMs = -1;
         private int leaderCommitIndex;
@@ -532,6 +535,11 @@ public final class SimulatedLog {
         @Override
         public boolean isRestored() {
             return !isReplaying;
+        }
+
+        @Override
+        public long diskBlockedMs() {
+            return absences.contains(Absence.STALLED) ? time.nowMs() - stalledAtMs : 0;
         }
 
         @Override
