@@ -36,6 +36,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.proto.SetWatches;
 import org.junit.jupiter.api.AfterAll;
@@ -196,7 +197,9 @@ class ClientLimitsTest {
         wires.add(wire);
         String tooLong = "/" + "x".repeat(64 << 10);
         wire.send(OpCode.exists, new org.apache.zookeeper.proto.ExistsRequest(tooLong, true));
-        assertThat(wire.receive()).isNotNull();
+        assertThat(wire.receive().header().getErr())
+                .as("a code that no client takes for a lost connection")
+                .isEqualTo(KeeperException.Code.BADARGUMENTS.intValue());
         assertThat(rejections("watches_bytes")).isEqualTo(1);
         assertThat(metric("grove_capacity_admission_limit{resource=\"watches_bytes\"}"))
                 .isEqualTo(64 << 10);

@@ -34,11 +34,10 @@ final class ErrorCodes {
             // "No quorum of new config is connected and up-to-date".
             case MEMBER_NOT_READY, QUORUM_AT_RISK -> -13;
             case CHANGE_IN_PROGRESS -> -14;
-            // ZooKeeper has had a code for "throttled and not executed at all" since 3.6, but older clients crash on it
-            // and others do not retry. All clients know this code, "operation timeout", and retry.
-            case OVERLOADED -> -7;
-            // ZooKeeper has no code for "too large". What matters is that retrying does not help.
-            case BAD_ARGUMENTS, TOO_LARGE, NO_MEMBER, MEMBER_EXISTS, UPGRADE_NOT_FINISHED -> -8;
+            // ZooKeeper has no code for "too large", or for a rejected watch; other requests wait during an overload.
+            // All clients know this code, and fail only the request. Curator would take OPERATIONTIMEOUT for a lost
+            // connection and give up its session, and kazoo's I/O thread dies on THROTTLEDOP.
+            case BAD_ARGUMENTS, TOO_LARGE, OVERLOADED, NO_MEMBER, MEMBER_EXISTS, UPGRADE_NOT_FINISHED -> -8;
             case NO_LEADER,
                     STALE_READ_REFUSED,
                     OUTCOME_UNKNOWN,

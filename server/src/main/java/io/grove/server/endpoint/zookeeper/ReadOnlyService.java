@@ -23,12 +23,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.jute.InputArchive;
 import org.apache.zookeeper.proto.AuthPacket;
 import org.apache.zookeeper.proto.RequestHeader;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves a client that accepts read-only service from this member's own state while there is no known leader. This does
@@ -51,26 +54,35 @@ final class ReadOnlyService {
     private final RecordWriter writer;
     private final SaslExchange sasl;
     private final EventLoop loop;
+    private final Executor resume;
     private final Runnable end;
     private final RequestMapping mapping;
     private Caller caller;
     private SessionId session = SessionId.NONE;
     private boolean isBegun;
+    private boolean isWaiting;
     private int timeoutMs;
     private long receivedNanos;
 
-    /** {@code end} closes the connection when the service ends. */
+    /**
+     * Creates the service.
+     *
+     * @param resume runs a step on the connection's thread, and then continues to read
+     * @param end closes the connection when the service ends
+     */
     ReadOnlyService(
             EndpointServices services,
             RecordWriter writer,
             SaslExchange sasl,
             EventLoop loop,
+            Executor resume,
             Caller caller,
             Runnable end) {
         this.sasl = sasl;
         this.services = services;
         this.writer = writer;
         this.loop = loop;
+        this.resume = resume;
         this.caller = caller;
         this.end = end;
         this.mapping = new RequestMapping(new Versions(services.core()::state), Consistency.STALE);
@@ -95,6 +107,11 @@ final class ReadOnlyService {
     /** Whether the connection was given to this service. */
     boolean isBegun() {
         return isBegun;
+    }
+
+    /** Whether a read has no response yet, so that later requests must wait. */
+    boolean isWaiting() {
+        return isWaiting;
     }
 
     private boolean isKnown(Credential credential) {
@@ -208,27 +225,36 @@ final class ReadOnlyService {
         if (request instanceof Request.Read read) {
             request = new Request.Read(read.query(), read.options());
         }
-        // A stale read never waits.
-        ServerResponse response = services.core()
-                .pipeline()
-                .submitUnary(request, caller, timeoutMs)
-                .getNow(null);
-        if (response == null) {
-            end.run();
-            return;
+        List<String> paths = RequestMapping.dataPaths(opCode, request);
+        submit(new RequestInProgress(xid, opCode, paths, operations, List.of(), bytes, receivedNanos), request);
+    }
+
+    /** An expensive read runs on another thread, and any read may have to wait for capacity. */
+    private void submit(RequestInProgress inProgress, Request request) {
+        Caller asking = caller;
+        CompletableFuture<ServerResponse> later = OverloadRetries.submit(
+                services.scheduler(),
+                timeoutMs,
+                () -> services.core().pipeline().submitUnary(request, asking, timeoutMs));
+        isWaiting = true;
+        if (later.isDone()) {
+            completed(inProgress, request, later.join().reply());
+        } else {
+            CompletableFuture<ServerResponse> unused = later.whenCompleteAsync(
+                    (response, failure) -> completed(inProgress, request, response == null ? null : response.reply()),
+                    resume);
         }
-        respond(
-                new RequestInProgress(
-                        xid,
-                        opCode,
-                        RequestMapping.dataPaths(opCode, request),
-                        operations,
-                        List.of(),
-                        bytes,
-                        receivedNanos),
-                response.reply());
-        if (response.reply() instanceof Rejection rejection) {
-            log(opCode.operation(), request.target(), rejection);
+    }
+
+    private void completed(RequestInProgress inProgress, Request request, @Nullable Reply reply) {
+        isWaiting = false;
+        if (reply instanceof Rejection rejection) {
+            log(inProgress.opCode().operation(), request.target(), rejection);
+        }
+        if (reply == null || (reply instanceof Rejection failed && ErrorCodes.isConnectionLoss(failed.reason()))) {
+            end.run();
+        } else {
+            respond(inProgress, reply);
         }
     }
 

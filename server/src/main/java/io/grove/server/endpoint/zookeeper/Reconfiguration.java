@@ -12,6 +12,7 @@ import io.grove.server.members.ChangeOrder;
 import io.grove.server.members.ChangeRejectedException;
 import io.grove.server.members.ConfigText;
 import io.grove.server.members.MemberChange;
+import io.grove.server.pipeline.RequestPipeline;
 import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply;
 import io.grove.server.request.Reply.Rejection;
@@ -56,9 +57,10 @@ final class Reconfiguration {
 
     /** Starts the reconfiguration. The reply is the resulting content of {@code /zookeeper/config}. */
     CompletableFuture<Reply> start(ReconfigRequest request, Caller caller) {
-        return services.core()
-                .pipeline()
-                .awaitNewestPolicy(caller, services.config().get(Settings.REQUEST_TIMEOUT))
+        long timeoutMs = services.config().get(Settings.REQUEST_TIMEOUT);
+        RequestPipeline pipeline = services.core().pipeline();
+        return OverloadRetries.submit(
+                        services.scheduler(), timeoutMs, () -> pipeline.awaitNewestPolicy(caller, timeoutMs))
                 .thenComposeAsync(
                         synced -> synced.isRejected()
                                 ? CompletableFuture.completedFuture(synced.reply())

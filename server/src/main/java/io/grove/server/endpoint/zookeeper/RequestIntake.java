@@ -73,6 +73,7 @@ final class RequestIntake {
     private final RecordWriter writer;
     private final SaslExchange sasl;
     private final Executor afterDecoding;
+    private final AddWatchDelay addWatchDelay;
     /**
      * The requests without a response yet, by internal number. Also read by the threads that encode large responses.
      */
@@ -112,6 +113,7 @@ final class RequestIntake {
                 services.config().get(Settings.OUTBOXES_BYTES_MAX) / KEEPER_RESPONSES);
         this.reconfiguration = new Reconfiguration(services);
         this.ticker = services.ticker();
+        this.addWatchDelay = new AddWatchDelay(ticker);
         this.isQuotaEnforced = services.config().get(ZooKeeperSettings.QUOTA_ENFORCED);
         this.times = times;
         this.writer = writer;
@@ -303,7 +305,9 @@ final class RequestIntake {
     }
 
     private @Nullable Rejection submit(Throttled next) {
-        return stream.submit(next.number(), next.inProgress().opCode().isWrite() ? WRITE : 0, next.request());
+        OpCode opCode = next.inProgress().opCode();
+        Rejection delay = addWatchDelay.of(opCode);
+        return delay != null ? delay : stream.submit(next.number(), opCode.isWrite() ? WRITE : 0, next.request());
     }
 
     /** Submits the throttled requests, as far as the member has capacity. */
@@ -323,6 +327,7 @@ final class RequestIntake {
      * only for an enforced quota of a path, as in ZooKeeper, and never for a limit that only Grove has.
      */
     Reply understandable(RequestInProgress inProgress, Reply reply) {
+        addWatchDelay.replied(inProgress.opCode(), reply);
         if (!(reply instanceof Rejection rejection) || rejection.reason() != RejectionReason.QUOTA_EXCEEDED) {
             return reply;
         }

@@ -91,7 +91,8 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
         SaslExchange sasl = new SaslExchange(endpoint, writer, this::afterDecoding);
         requests = new RequestIntake(stream, endpoint, times, writer, sasl, this::afterDecoding);
         responses = new ResponseWriter(stream, requests, times, traffic, writer, services.ticker());
-        readOnly = new ReadOnlyService(services, writer, sasl, channel.eventLoop(), caller, responses::end);
+        readOnly = new ReadOnlyService(
+                services, writer, sasl, channel.eventLoop(), this::afterDecoding, caller, responses::end);
     }
 
     /** Encodes a large response in advance. May be called from any thread. */
@@ -214,6 +215,7 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
     private boolean canRead() {
         return !responses.isEnded()
                 && !isAwaitingSession()
+                && !readOnly.isWaiting()
                 && responses.isReady()
                 && requests.hasCapacity()
                 && stream.outbox().bytes() < UNSENT_BYTES_MAX

@@ -7,8 +7,10 @@ import static org.awaitility.Awaitility.await;
 import io.grove.server.endpoint.zookeeper.SecuredClients.Client;
 import io.grove.server.testing.TestEnsemble;
 import java.nio.file.Path;
+import java.util.stream.IntStream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
@@ -19,11 +21,16 @@ import org.junit.jupiter.api.io.TempDir;
 /** A member without a leader still requires and verifies authentication. */
 @Tag("ensemble")
 final class ReadOnlyIdentityTest {
+    private static final int CHILDREN = 2_000;
+
     @Test
     void onlyClientsThatHaveAuthenticatedRead(@TempDir Path directory) throws Exception {
         try (SecuredClients clients = new SecuredClients(directory, 3)) {
             ZooKeeper writer = clients.bySasl("kafka").zk();
             writer.create("/own", new byte[] {1}, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+            writer.multi(IntStream.range(0, CHILDREN)
+                    .mapToObj(i -> Op.create("/own/" + i, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT))
+                    .toList());
             writer.close();
             clients.ensemble().stopMember("m2");
             clients.ensemble().stopMember("m3");
@@ -36,6 +43,7 @@ final class ReadOnlyIdentityTest {
             Client unknown = clients.byDigest("billing:grove-secret-unknown");
 
             assertThat(kafka.getData("/own", false, null)).containsExactly(1);
+            assertThat(kafka.getChildren("/own", false)).as("an expensive read").hasSize(CHILDREN);
             assertThatThrownBy(() -> solr.getData("/own", false, null))
                     .isInstanceOf(KeeperException.NoAuthException.class);
             assertThatThrownBy(() -> stranger.exists("/", false))
