@@ -572,18 +572,13 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 6m
         exp_samples: []
-  # m2 has restarted while the others use the whole reserve.
   - name: "GroveCapacityNearLimit fires"
     interval: 30s
     input_series:
-      - series: 'grove_capacity_used{job="grove", instance="m1", resource="connections"}'
-        values: '610x20'
-      - series: 'grove_capacity_admission_limit{job="grove", instance="m1", resource="connections"}'
-        values: '1000x20'
-      - series: 'grove_capacity_used{job="grove", instance="m2", resource="watches_bytes"}'
-        values: '0x20'
-      - series: 'grove_capacity_admission_limit{job="grove", instance="m2", resource="watches_bytes"}'
-        values: '0x20'
+      - series: 'grove_capacity_ensemble_share{job="grove", instance="m1", resource="connections"}'
+        values: '0.61x20'
+      - series: 'grove_capacity_ensemble_share{job="grove", instance="m2", resource="watches_bytes"}'
+        values: '1.5x20'
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 6m
@@ -593,14 +588,10 @@ tests:
   - name: "GroveCapacityNearLimit is silent"
     interval: 30s
     input_series:
-      - series: 'grove_capacity_used{job="grove", instance="m1", resource="connections"}'
-        values: '590x20'
-      - series: 'grove_capacity_admission_limit{job="grove", instance="m1", resource="connections"}'
-        values: '1000x20'
-      - series: 'grove_capacity_used{job="grove", instance="m1", resource="watches_bytes"}'
+      - series: 'grove_capacity_ensemble_share{job="grove", instance="m1", resource="connections"}'
+        values: '0.59x20'
+      - series: 'grove_capacity_ensemble_share{job="grove", instance="m1", resource="watches_bytes"}'
         values: '0x20'
-      - series: 'grove_capacity_admission_limit{job="grove", instance="m1", resource="watches_bytes"}'
-        values: '500x20'
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 6m

@@ -1382,7 +1382,8 @@ func (x *GetStatusResponse) GetCapacities() []*Capacity {
 // The usage and the limits of a resource on one member.
 type Capacity struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// `connections`, `watches_bytes` or `watch_streams`. More values may follow.
+	// `connections`, `watches_bytes`, `watch_streams`, or for the busiest client address `connections_per_address` or
+	// `streams_per_address`. More values may follow.
 	Resource string `protobuf:"bytes,1,opt,name=resource,proto3" json:"resource,omitempty"`
 	// The current usage.
 	Used int64 `protobuf:"varint,2,opt,name=used,proto3" json:"used,omitempty"`
@@ -1391,8 +1392,11 @@ type Capacity struct {
 	// The limit for new usage, as opposed to that of clients that reconnect. It depends on the load of all members, and
 	// is below `used` if the remaining members might not hold all clients after a failure.
 	AdmissionLimit int64 `protobuf:"varint,4,opt,name=admission_limit,json=admissionLimit,proto3" json:"admission_limit,omitempty"`
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// The fraction of its limit that this member would use if the clients of all members moved to it, as they may in a
+	// rolling restart. For an address, it is a fraction of the configured limit, which is half of `limit`.
+	EnsembleShare float64 `protobuf:"fixed64,5,opt,name=ensemble_share,json=ensembleShare,proto3" json:"ensemble_share,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Capacity) Reset() {
@@ -1449,6 +1453,13 @@ func (x *Capacity) GetLimit() int64 {
 func (x *Capacity) GetAdmissionLimit() int64 {
 	if x != nil {
 		return x.AdmissionLimit
+	}
+	return 0
+}
+
+func (x *Capacity) GetEnsembleShare() float64 {
+	if x != nil {
+		return x.EnsembleShare
 	}
 	return 0
 }
@@ -3285,12 +3296,13 @@ const file_grove_v1_cluster_proto_rawDesc = "" +
 	"\x06checks\x18\x1d \x01(\v2\x16.grove.v1.MemberChecksR\x06checks\x122\n" +
 	"\n" +
 	"capacities\x18\x1e \x03(\v2\x12.grove.v1.CapacityR\n" +
-	"capacities\"y\n" +
+	"capacities\"\xa0\x01\n" +
 	"\bCapacity\x12\x1a\n" +
 	"\bresource\x18\x01 \x01(\tR\bresource\x12\x12\n" +
 	"\x04used\x18\x02 \x01(\x03R\x04used\x12\x14\n" +
 	"\x05limit\x18\x03 \x01(\x03R\x05limit\x12'\n" +
-	"\x0fadmission_limit\x18\x04 \x01(\x03R\x0eadmissionLimit\"\xdc\x02\n" +
+	"\x0fadmission_limit\x18\x04 \x01(\x03R\x0eadmissionLimit\x12%\n" +
+	"\x0eensemble_share\x18\x05 \x01(\x01R\rensembleShare\"\xdc\x02\n" +
 	"\fMemberChecks\x12*\n" +
 	"\x05links\x18\x01 \x03(\v2\x14.grove.v1.MemberLinkR\x05links\x12=\n" +
 	"\x0estart_problems\x18\x02 \x03(\v2\x16.grove.v1.StartProblemR\rstartProblems\x12H\n" +

@@ -279,14 +279,13 @@ groups:
           runbook_url: docs/operate/runbook.md#grovestatenearlimit
 
       - alert: GroveCapacityNearLimit
-        # A product instead of a ratio, so that an admission limit of 0 also fires.
-        expr: grove_capacity_used >= grove_capacity_admission_limit * 0.6
+        expr: grove_capacity_ensemble_share >= 0.6
         for: 5m
         labels:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} of {{ $labels.job }} is near its limit on {{ $labels.resource }}"
-          description: "At the admission limit, new sessions or watches are rejected, to leave room for a failover."
+          description: "If a rolling restart moves all clients to it, it may reject new sessions or watches."
           runbook_url: docs/operate/runbook.md#grovecapacitynearlimit
 
       - alert: GroveWatchesRejected

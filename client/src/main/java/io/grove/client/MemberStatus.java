@@ -308,7 +308,7 @@ public record MemberStatus(
     /**
      * The usage and limits of a resource on one member.
      *
-     * @param resource {@code connections}, {@code watches_bytes} or {@code watch_streams}; later versions may add
+     * @param resource such as {@code connections} or {@code watches_bytes}; later versions may add
      *     values
      * @param used the current usage
      * @param limit the limit for clients that reconnect

@@ -3,6 +3,7 @@ package io.grove.server;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
 import io.grove.server.console.ConsoleServer;
+import io.grove.server.endpoint.AddressLimit;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.EndpointTls;
 import io.grove.server.endpoint.NetworkBuffers;
@@ -12,6 +13,7 @@ import io.grove.server.peer.PeerCalls;
 import io.grove.server.pipeline.RequestPipeline;
 import io.grove.server.request.Overload;
 import io.grove.server.sasl.SaslSetupException;
+import io.grove.server.shares.Reserves;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,6 +39,8 @@ final class ClientEndpoints implements AutoCloseable {
         pipeline.followConnectionReserve(buffers.connections());
         pipeline.reserves()
                 .add(Overload.CONNECTIONS.label(), buffers.connections().reserve());
+        new AddressLimit(config.get(Settings.CONNECTIONS_PER_ADDRESS_MAX))
+                .report(pipeline.reserves(), Reserves.CONNECTIONS_PER_ADDRESS, buffers.connections()::ofBusiestAddress);
         grpc = new GrpcEndpoint(services, buffers, ServerVersion.read(), tls);
         zookeeper = new ZooKeeperEndpoint(services, buffers, tls);
         zookeeperPorts = new PortsAfterMove(services);

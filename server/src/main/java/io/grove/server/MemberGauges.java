@@ -127,8 +127,9 @@ final class MemberGauges {
     private void registerCapacities(ServerMeters meters) {
         core.pipeline().reserves().byResource().forEach((resource, reserve) -> {
             Tags tags = Tags.of("resource", resource);
-            meters.gauge(ServerMeter.CAPACITY_USED, tags, () -> reserve.load().used());
+            meters.gauge(ServerMeter.CAPACITY_USED, tags, reserve::used);
             meters.gauge(ServerMeter.CAPACITY_ADMISSION_LIMIT, tags, reserve::admissionLimit);
+            meters.gauge(ServerMeter.CAPACITY_ENSEMBLE_SHARE, tags, reserve::ensembleShare);
         });
     }
 

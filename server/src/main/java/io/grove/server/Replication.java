@@ -77,7 +77,12 @@ final class Replication implements AutoCloseable {
         core.stateLimit().follow(digests::smallestStateLimit);
         core.pipeline().followRequestLimit(digests::smallestRequestLimit);
         digestService = new DigestGrpcService(
-                () -> log.groupId().toString(), marks, () -> facts(config), digests::listeners, ticker);
+                () -> log.groupId().toString(),
+                marks,
+                () -> facts(config),
+                digests::listeners,
+                digests::otherLoadChanged,
+                ticker);
         membership = new MembershipParts(
                 config, log, peers.calls(), ticker, scheduler, failed, () -> failStop.accept(MemberEnd.removed(self)));
         core.beginAt(membership.newcomer()::initialMembersLevel);

@@ -97,7 +97,13 @@ class FailoverTest {
                                 .setUsed(8)
                                 .setLimit(CONNECTIONS_MAX)
                                 .setAdmissionLimit(7)
+                                .setEnsembleShare(28.0 / CONNECTIONS_MAX)
                                 .build()));
+        assertThat(status(toM3).getCapacitiesList())
+                .filteredOn(capacity -> capacity.getResource().endsWith("_per_address"))
+                .as("all clients have one address")
+                .hasSize(2)
+                .allMatch(capacity -> capacity.getEnsembleShare() > 1);
         assertThat(StreamClient.open(toM3, TIMEOUT_MS).failure()).hasMessageContaining("for a failover");
         OpenSessionRequest unary = OpenSessionRequest.newBuilder()
                 .setTimeout(Duration.newBuilder().setSeconds(10))

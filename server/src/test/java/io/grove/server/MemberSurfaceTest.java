@@ -86,6 +86,7 @@ class MemberSurfaceTest {
         assertThat(status.hasProcessCpuTime()).isTrue();
         assertThat(status.getUptime().getSeconds()).isPositive();
         assertThat(status.getCapacitiesList())
+                .filteredOn(capacity -> !capacity.getResource().endsWith("_per_address"))
                 .allMatch(capacity -> capacity.getLimit() > 0 && capacity.getAdmissionLimit() == capacity.getLimit())
                 .extracting(Capacity::getResource)
                 .contains("watches_bytes", "watch_streams");

@@ -66,6 +66,8 @@ public final class DigestExchange {
     private long agreedZxid;
     private @Nullable Agreement agreement;
     private int skippedRounds;
+    private Map<String, Load> announcedLoads = Map.of();
+    private boolean areOtherLoadsOutdated;
     private boolean isAsking;
     private boolean isWrong;
 
@@ -78,8 +80,12 @@ public final class DigestExchange {
     /** The connection to the other members. */
     @FunctionalInterface
     public interface Peers {
-        /** Queries a member. Completes in bounded time, exceptionally if the member does not respond. */
-        CompletableFuture<Response> ask(MemberId member, List<Long> zxids);
+        /**
+         * Queries a member. Completes in bounded time, exceptionally if the member does not respond.
+         *
+         * @param hasNewLoad whether the member should be {@linkplain #otherLoadChanged notified} of a changed load
+         */
+        CompletableFuture<Response> ask(MemberId member, List<Long> zxids, boolean hasNewLoad);
     }
 
     /**
@@ -160,6 +166,11 @@ public final class DigestExchange {
                 .toList()));
     }
 
+    /** Another member's load has changed, so the next round must not be skipped. */
+    public synchronized void otherLoadChanged() {
+        areOtherLoadsOutdated = true;
+    }
+
     /** This member's load by resource. Needs no lock. */
     public Map<String, Load> ownLoads() {
         return reserves.entrySet().stream()
@@ -176,11 +187,15 @@ public final class DigestExchange {
         Ensemble now = ensemble.get();
         Agreement proposed = new Agreement(shown, now, ownLoads());
         boolean asksAll;
+        boolean hasNewLoad;
         synchronized (this) {
             if (isAsking || isWrong || skipsRound(proposed)) {
                 return;
             }
             isAsking = true;
+            areOtherLoadsOutdated = false;
+            hasNewLoad = !proposed.loads().equals(announcedLoads);
+            announcedLoads = proposed.loads();
             asksAll = now.leader().equals(Optional.of(self)) || (now.voters().contains(self) && !doesLeaderReport);
         }
         List<Long> zxids = new ArrayList<>(shown.digests().keySet());
@@ -188,7 +203,7 @@ public final class DigestExchange {
         (asksAll ? now.members() : now.voters())
                 .stream()
                         .filter(member -> !member.equals(self))
-                        .forEach(member -> asked.put(member, peers.ask(member, zxids)));
+                        .forEach(member -> asked.put(member, peers.ask(member, zxids, hasNewLoad)));
         CompletableFuture<Void> unused = CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))
                 .handle((all, failure) -> {
                     Map<MemberId, Response> responses = responses(asked);
@@ -212,8 +227,8 @@ public final class DigestExchange {
      */
     private boolean skipsRound(Agreement last) {
         boolean isSynchronized = skew.firstComparison().toCompletableFuture().isDone() && skew.aheadMs() == 0;
-        skippedRounds =
-                last.equals(agreement) && isSynchronized && skippedRounds < SKIPPED_ROUNDS_MAX ? skippedRounds + 1 : 0;
+        boolean isUnchanged = last.equals(agreement) && !areOtherLoadsOutdated;
+        skippedRounds = isUnchanged && isSynchronized && skippedRounds < SKIPPED_ROUNDS_MAX ? skippedRounds + 1 : 0;
         return skippedRounds > 0;
     }
 

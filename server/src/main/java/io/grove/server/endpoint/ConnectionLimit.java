@@ -77,6 +77,11 @@ public final class ConnectionLimit extends ChannelInboundHandlerAdapter implemen
         return used;
     }
 
+    /** The connections of the address that has the most. */
+    public synchronized long ofBusiestAddress() {
+        return countByAddress.values().stream().mapToInt(count -> count).max().orElse(0);
+    }
+
     /** The connection count, and the lower limit for new clients, which leaves capacity for those of failed members. */
     public FailoverReserve reserve() {
         return reserve;

@@ -40,7 +40,8 @@ public enum ServerMeter {
             Kind.GAUGE,
             "",
             "`resource`",
-            "This member's use of `connections`, `watches_bytes` and `watch_streams`."),
+            "This member's use of `connections`, `watches_bytes` and `watch_streams`, and its busiest address's"
+                    + " `connections_per_address` and `streams_per_address`."),
     CAPACITY_ADMISSION_LIMIT(
             "grove.capacity.admission.limit",
             Kind.GAUGE,
@@ -48,6 +49,12 @@ public enum ServerMeter {
             "`resource`",
             "The use at which this member rejects new demand, to keep its [failover"
                     + " reserve](../operate/overload.md#failover-reserve)."),
+    CAPACITY_ENSEMBLE_SHARE(
+            "grove.capacity.ensemble.share",
+            Kind.GAUGE,
+            "",
+            "`resource`",
+            "The fraction of its limit that this member would use if the clients of all members moved to it."),
     EXPIRY_DELAYED("grove.expiry.delayed", "", "1 on the leader while a reconnect storm delays session expiry."),
     ZNODES("grove.znodes", "", "Znodes in this member's state."),
     STATE_BYTES("grove.state.bytes", "bytes", "State size: computed memory use of znodes and sessions."),

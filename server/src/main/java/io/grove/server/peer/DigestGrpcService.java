@@ -22,23 +22,27 @@ public final class DigestGrpcService extends DigestServiceGrpc.DigestServiceImpl
     private final DigestMarks marks;
     private final Supplier<MemberFacts> own;
     private final Supplier<Optional<Map<MemberId, MemberFacts>>> listeners;
+    private final Runnable otherLoadChanged;
     private final Ticker ticker;
 
     /**
      * Creates the service. Each call reads the Raft group id, because it is known only once the log runs.
      *
      * @param listeners the reports of the non-voting members, if this member leads
+     * @param otherLoadChanged runs when the caller announces that its load has changed
      */
     public DigestGrpcService(
             Supplier<String> group,
             DigestMarks marks,
             Supplier<MemberFacts> own,
             Supplier<Optional<Map<MemberId, MemberFacts>>> listeners,
+            Runnable otherLoadChanged,
             Ticker ticker) {
         this.group = group;
         this.marks = marks;
         this.own = own;
         this.listeners = listeners;
+        this.otherLoadChanged = otherLoadChanged;
         this.ticker = ticker;
     }
 
@@ -55,12 +59,17 @@ public final class DigestGrpcService extends DigestServiceGrpc.DigestServiceImpl
                         ResourceLoad.newBuilder()
                                 .setUsed(load.used())
                                 .setLimit(load.limit())
+                                .setShareable(load.shareable().bytes())
+                                .addAllSketch(load.shareable().counters())
                                 .build()));
         return message;
     }
 
     @Override
     public void compareDigests(CompareDigestsRequest request, StreamObserver<CompareDigestsResponse> observer) {
+        if (request.getNewLoad()) {
+            otherLoadChanged.run();
+        }
         CompareDigestsResponse.Builder response = message(own.get())
                 .setGroup(group.get())
                 .setDigestVersion(StateDigest.VERSION)

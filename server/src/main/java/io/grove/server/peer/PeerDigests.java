@@ -10,6 +10,7 @@ import io.grove.replication.MembershipLog;
 import io.grove.server.digest.DigestExchange;
 import io.grove.server.digest.MemberFacts;
 import io.grove.server.shares.FailoverReserve.Load;
+import io.grove.server.shares.Sketch;
 import io.grove.server.time.ClockReading;
 import io.grove.server.time.Ticker;
 import io.grove.server.time.Workers;
@@ -53,7 +54,7 @@ public final class PeerDigests implements DigestExchange.Peers, AutoCloseable {
     }
 
     @Override
-    public CompletableFuture<DigestExchange.Response> ask(MemberId member, List<Long> zxids) {
+    public CompletableFuture<DigestExchange.Response> ask(MemberId member, List<Long> zxids, boolean hasNewLoad) {
         CompletableFuture<DigestExchange.Response> result = new CompletableFuture<>();
         String group = log.groupId().toString();
         ManagedChannel channel = channelTo(member);
@@ -72,6 +73,7 @@ public final class PeerDigests implements DigestExchange.Peers, AutoCloseable {
                                 .setGroup(group)
                                 .setDigestVersion(StateDigest.VERSION)
                                 .addAllZxids(zxids)
+                                .setNewLoad(hasNewLoad)
                                 .build(),
                         new StreamObserver<>() {
                             @Override
@@ -119,8 +121,10 @@ public final class PeerDigests implements DigestExchange.Peers, AutoCloseable {
 
     private static MemberFacts facts(CompareDigestsResponse response) {
         Map<String, Load> loads = new HashMap<>();
-        response.getLoadsMap()
-                .forEach((resource, load) -> loads.put(resource, new Load(load.getUsed(), load.getLimit())));
+        response.getLoadsMap().forEach((resource, load) -> {
+            Sketch shareable = new Sketch(load.getShareable(), load.getSketchList());
+            loads.put(resource, new Load(load.getUsed(), load.getLimit(), shareable));
+        });
         return new MemberFacts(
                 response.getKnownFeatureLevel(),
                 response.getStateBytesMax(),

@@ -154,7 +154,8 @@ final class StreamRequests {
         if (connection.isReleased()) {
             return null;
         }
-        Reply.Rejection overload = order.admit(bytes);
+        Reply.Rejection overload = watches.delayOf(request);
+        overload = overload == null ? order.admit(bytes) : overload;
         if (overload == null) {
             dispatch(new StreamOrder.Admitted(xid, bytes, tenant.pass(bill)), request);
         } else if (connection.kind().repeatsRequests()) {

@@ -100,6 +100,16 @@ final class StreamWatches {
                 : checkCapacity(asked, isNewDemand() && !mayBeRestoredByRead());
     }
 
+    /** Why a request with a new watch should wait, if its client would not repeat it after a rejection; or null. */
+    Reply.@Nullable Rejection delayOf(Request request) {
+        Watch asked = request instanceof Request.Read read
+                ? requestedBy(read)
+                : request instanceof Request.AddWatch add ? add.watch() : null;
+        return asked == null || connection.kind().repeatsRequests() || !isNewDemand()
+                ? null
+                : watchLimits.delayOf(connection, asked);
+    }
+
     /** Removes the watch of a read that was then rejected, because its client does not expect one. */
     void unregisterFor(Request.Read read) {
         if (requestedBy(read) != null && clientNumbers) {

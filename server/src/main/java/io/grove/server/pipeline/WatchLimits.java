@@ -25,6 +25,8 @@ import org.slf4j.LoggerFactory;
 final class WatchLimits {
     private static final Logger LOG = LoggerFactory.getLogger(WatchLimits.class);
     private static final long RETRY_AFTER_MS = 1_000;
+    private static final Reply.Rejection GROWING =
+            Reply.Rejection.overloaded(Overload.REQUESTS, "watch memory is filling quickly", RETRY_AFTER_MS);
 
     private final LocalState state;
     private final Throttle throttle;
@@ -37,7 +39,8 @@ final class WatchLimits {
         this.throttle = throttle;
         this.perStreamMax = config.get(Settings.WATCHES_MAX);
         WatchTable watches = state.computeLocked(state::watches);
-        this.memory = new FailoverReserve(config.get(Settings.WATCHES_BYTES_MAX), watches::bytes);
+        long bytesMax = config.get(Settings.WATCHES_BYTES_MAX);
+        this.memory = new FailoverReserve(bytesMax, bytesMax, watches::bytes, watches::sketch);
         this.rejections = new RejectionLog(ticker);
     }
 
@@ -72,6 +75,17 @@ final class WatchLimits {
         return logged(stream, SessionId.NONE, stream.watch(), rejection);
     }
 
+    /**
+     * Why a new watch should wait for the members' next load reports, which may admit it; null if it can be decided
+     * now.
+     */
+    Reply.@Nullable Rejection delayOf(WatchSink sink, Watch watch) {
+        WatchTable watches = state.watches();
+        boolean isUndecided = !watches.hasCapacity(sink, watch, memory.admissionLimit(), true)
+                && watches.hasCapacity(sink, watch, memory.nextAdmissionLimit(), true);
+        return isUndecided ? GROWING : null;
+    }
+
     private Reply.@Nullable Rejection checkCount(WatchSink sink) {
         return state.watches().count(sink) < perStreamMax
                 ? null
@@ -95,7 +109,7 @@ final class WatchLimits {
     private Reply.@Nullable Rejection checkMemory(WatchSink sink, Watch watch, boolean isNew) {
         WatchTable watches = state.watches();
         long bytesMax = isNew ? memory.admissionLimit() : memory.limit();
-        if (watches.hasCapacity(sink, watch, bytesMax)) {
+        if (watches.hasCapacity(sink, watch, bytesMax, isNew)) {
             return null;
         }
         String reserve = bytesMax < memory.limit() ? " without its failover reserve" : "";

@@ -65,6 +65,7 @@ final class WatchStreams {
         }
         open.add(stream);
         usage.add(stream.owner(), 1);
+        streams.restored(fromZxid.isPresent() ? 1 : 0);
         Ticket ticket = throttle.pass(bill, stream.owner(), false);
         if (ticket == null) {
             watch(stream, fromZxid, null);
@@ -97,7 +98,10 @@ final class WatchStreams {
         Consumer<MachineState> begin = root -> {
             Reply.Rejection noCapacity = watchLimits.check(stream, fromZxid.isEmpty());
             if (noCapacity == null) {
+                FailoverReserve memory = watchLimits.memory();
+                long bytesBefore = memory.used();
                 stream.begin(root, fromZxid);
+                memory.restored(fromZxid.isPresent() ? memory.used() - bytesBefore : 0);
             } else {
                 reject(stream, noCapacity);
             }

@@ -1,17 +1,18 @@
 package io.grove.server.shares;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Keeps part of one per-member limit free for the clients of failed members. Clients that reconnect may use the whole
- * {@link #limit}. New demand stops at the {@link #admissionLimit}, so that the load of the whole ensemble still fits
- * when the largest minority of its members is gone.
- *
- * <p>Members learn each other's loads only periodically. To prevent all of them from admitting the same free capacity,
- * each member gets a part of it, in proportion to its own free capacity. Thread-safe.
+ * {@link #limit}. New demand must fit twice: on this member, and on the members that remain when the largest minority
+ * is gone. The second condition depends only on the ensemble's total load, and not on how the clients are spread.
+ * Thread-safe.
  */
 public final class FailoverReserve {
     /**
@@ -21,34 +22,65 @@ public final class FailoverReserve {
     private static final double USABLE_AFTER_FAILURE = 0.9;
 
     private final long limit;
+    private final long newMax;
     private final LongSupplier used;
-    private final AtomicLong admissionLimit;
+    private final Supplier<Sketch> shareable;
+
+    /** This member's use at the last update, plus what reconnecting clients have moved here since. */
+    private final AtomicLong counted = new AtomicLong();
+
+    private volatile Outlook outlook = new Outlook(1, 0, 0);
 
     /**
      * The use and the limit of a resource on one member.
      *
      * @param used may briefly exceed the limit
+     * @param shareable the part of the use that a member needs only once, however many of its clients need it
      */
-    public record Load(long used, long limit) {
-        long free() {
-            return Math.max(0, limit - used);
+    public record Load(long used, long limit, Sketch shareable) {
+        /** A load of which clients share nothing. */
+        public Load(long used, long limit) {
+            this(used, limit, Sketch.EMPTY);
+        }
+
+        private long common(Load other) {
+            return shareable.commonBytes(other.shareable);
         }
     }
 
     /**
-     * Reserves nothing until the first {@link #update}.
+     * The result of the last update.
      *
-     * @param used supplies this member's current use, on any thread
+     * @param freeAfterFailure the total free capacity of the members that remain after the worst failure
+     * @param onOneMember the use of a member that had the clients of all members
      */
-    public FailoverReserve(long limit, LongSupplier used) {
+    private record Outlook(int members, long freeAfterFailure, long onOneMember) {}
+
+    /**
+     * Reserves nothing until the first {@link #update}. The suppliers may be called on any thread.
+     *
+     * @param newMax the limit for new demand if the ensemble has enough capacity
+     */
+    public FailoverReserve(long limit, long newMax, LongSupplier used, Supplier<Sketch> shareable) {
         this.limit = limit;
+        this.newMax = newMax;
         this.used = used;
-        this.admissionLimit = new AtomicLong(limit);
+        this.shareable = shareable;
+    }
+
+    /** A reserve of a resource that clients do not share, and that new demand may use up. */
+    public FailoverReserve(long limit, LongSupplier used) {
+        this(limit, limit, used, () -> Sketch.EMPTY);
     }
 
     /** This member's current load. */
     public Load load() {
-        return new Load(used.getAsLong(), limit);
+        return new Load(used(), limit, shareable.get());
+    }
+
+    /** This member's current use. */
+    public long used() {
+        return used.getAsLong();
     }
 
     /** The limit for clients that reconnect. */
@@ -57,23 +89,47 @@ public final class FailoverReserve {
     }
 
     /**
-     * The limit for new clients and new allocations, as opposed to those that move here in a failover. It is below the
-     * current use if the ensemble's reserve is already in use.
+     * The limit for new clients and new allocations, as opposed to those that move here in a failover. It exceeds the
+     * current use by what a remaining member would have free after a failure, which may be negative.
      */
     public long admissionLimit() {
-        return Math.min(limit, admissionLimit.get());
+        // Members learn each other's loads only periodically. Each assumes that all have grown as it has, so that they
+        // do not all admit the same free capacity.
+        return admissionLimit(outlook.members());
+    }
+
+    /** The admission limit after the next update, if only this member's load has grown. */
+    public long nextAdmissionLimit() {
+        return admissionLimit(1);
+    }
+
+    private long admissionLimit(int growingMembers) {
+        Outlook last = outlook;
+        int majority = majority(last.members());
+        if (majority == last.members()) {
+            return newMax;
+        }
+        long now = used();
+        long growth = now - counted.get();
+        long free = last.freeAfterFailure() - Math.max(growth, growth * growingMembers);
+        return Math.max(0, Math.min(newMax, now + Math.floorDiv(free, majority)));
     }
 
     /**
-     * Raises the admission limit by the amount that a reconnecting client has moved here, because the ensemble's total
-     * load has not grown.
+     * The fraction of its limit for new demand that this member would use if it had the clients of all members, as it
+     * may after a rolling restart.
      */
+    public double ensembleShare() {
+        return (double) Math.max(used(), outlook.onOneMember()) / newMax;
+    }
+
+    /** Records what a reconnecting client has moved here, and so has not added to the ensemble's total load. */
     public void restored(long amount) {
-        admissionLimit.addAndGet(amount);
+        counted.addAndGet(amount);
     }
 
     /**
-     * Recomputes the admission limit.
+     * Recomputes the ensemble's load.
      *
      * @param others the load of every other member. A member that does not respond counts with a usage of 0, because
      *     its clients move
@@ -82,10 +138,20 @@ public final class FailoverReserve {
         Load own = load();
         List<Load> all = new ArrayList<>(others);
         all.add(own);
-        long unused = capacity(all) - all.stream().mapToLong(Load::used).sum();
-        long free = all.stream().mapToLong(Load::free).sum();
-        long ownPart = unused <= 0 ? unused : Math.round((double) unused * own.free() / free);
-        admissionLimit.set(Math.max(0, own.used() + ownPart));
+        all.sort(Comparator.comparingLong(Load::used).reversed());
+        long total = all.stream().mapToLong(Load::used).sum();
+        long onOneMember = total;
+        long leastCommon = own.used();
+        for (int i = 1; i < all.size(); i++) {
+            LongSummaryStatistics common =
+                    all.subList(0, i).stream().mapToLong(all.get(i)::common).summaryStatistics();
+            onOneMember -= common.getMax();
+            leastCommon = Math.min(leastCommon, common.getMin());
+        }
+        // A failed member's clients need no further memory for what their next member has already.
+        long afterFailure = total - (all.size() - majority(all.size())) * leastCommon;
+        counted.set(own.used());
+        outlook = new Outlook(all.size(), capacity(all) - afterFailure, onOneMember);
     }
 
     private static long capacity(List<Load> all) {
@@ -94,19 +160,16 @@ public final class FailoverReserve {
                 .sorted()
                 .limit(majority(all.size()))
                 .sum();
-        return Math.round(remaining * usable(all.size()));
+        return Math.round(remaining * USABLE_AFTER_FAILURE);
     }
 
     /** The limit that each of this number of members needs, so that the ensemble admits a total use. */
     public static long limitFor(long totalUse, int members) {
-        return (long) Math.ceil(totalUse / usable(members) / majority(members));
+        double usable = majority(members) == members ? 1 : USABLE_AFTER_FAILURE;
+        return (long) Math.ceil(totalUse / usable / majority(members));
     }
 
     private static int majority(int members) {
         return members / 2 + 1;
-    }
-
-    private static double usable(int members) {
-        return majority(members) == members ? 1 : USABLE_AFTER_FAILURE;
     }
 }

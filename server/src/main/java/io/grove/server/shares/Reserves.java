@@ -10,6 +10,10 @@ public final class Reserves {
     public static final String WATCHES_BYTES = "watches_bytes";
     /** The watch streams, and the waiting calls that count as such. */
     public static final String WATCH_STREAMS = "watch_streams";
+    /** The connections of the client address that has the most. */
+    public static final String CONNECTIONS_PER_ADDRESS = "connections_per_address";
+    /** The streams of the client address that has the most. */
+    public static final String STREAMS_PER_ADDRESS = "streams_per_address";
 
     private final Map<String, FailoverReserve> byResource = new ConcurrentSkipListMap<>();
 

@@ -21,6 +21,9 @@ public final class WatchBytes {
     /** One entry in each of two sparse {@link SlotSet}s, with their spare capacity. */
     static final long SPARSE_WATCH = 10;
 
+    /** A {@link SlotSet} before it has grown. */
+    static final int SMALLEST_SET = Math.toIntExact(new SlotSet().bytes());
+
     private WatchBytes() {}
 
     /** The size of a watched path without its watches. */
@@ -56,7 +59,7 @@ public final class WatchBytes {
      * @param pathBytes the mean length of a path
      */
     public static long estimate(long watches, long paths, long pathBytes, long clients) {
-        long ofPath = PATH_ENTRY + PATH_OBJECTS + ofArray(pathBytes) + new SlotSet().bytes();
+        long ofPath = PATH_ENTRY + PATH_OBJECTS + ofArray(pathBytes) + SMALLEST_SET;
         // The size of the slot sets that link paths and clients. Dense sets are bit sets, with one bit for each pair of
         // a path and a client in both directions, which caps the size.
         long ofSets = Math.min(watches * SPARSE_WATCH, paths * clients);

@@ -121,6 +121,7 @@ final class WatchIndex {
 
     /** Updates which watcher is charged for a path's memory, and how much. Drops the path after its last watch. */
     private void changed(WatchedPath at, int chargedBefore, long bytesBefore) {
+        usage.updateSketch(at);
         int charged = at.chargedWatcher();
         if (charged == chargedBefore) {
             usage.charge(watcher(charged), 0, at.bytes() - bytesBefore);

@@ -1,5 +1,6 @@
 package io.grove.server.watch;
 
+import io.grove.server.shares.Sketch;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -184,6 +185,11 @@ public final class WatchTable {
         return usage.bytes();
     }
 
+    /** The part of {@link #bytes()} that the watchers of a path share. Needs no lock. */
+    public Sketch sketch() {
+        return usage.sketch();
+    }
+
     /** The part of {@link #bytes()} that a sink is charged for. */
     public long bytes(WatchSink sink) {
         Watcher watcher = index.find(sink);
@@ -198,14 +204,14 @@ public final class WatchTable {
         }
     }
 
-    /** Whether a sink may add a watch, given a memory limit of {@code bytesMax} for all watches. */
-    public boolean hasCapacity(WatchSink sink, Watch watch, long bytesMax) {
+    /** Whether a sink may add a new or a restored watch, given a memory limit of {@code bytesMax} for all watches. */
+    public boolean hasCapacity(WatchSink sink, Watch watch, long bytesMax, boolean isNew) {
         long more = (sink.numbersWatches() ? WatchBytes.ofNumbered(watch) : WatchBytes.SPARSE_WATCH)
                 + (index.find(watch.path()) == null ? WatchBytes.ofPath(watch.path()) : 0);
         Watcher watcher = index.find(sink);
         return watcher == null
-                ? usage.allows(sink.owner(), 0, WatchBytes.WATCHER + more, bytesMax)
-                : usage.allows(watcher.owner, watcher.bytes, more, bytesMax);
+                ? usage.allows(sink.owner(), 0, WatchBytes.WATCHER + more, bytesMax, isNew)
+                : usage.allows(watcher.owner, watcher.bytes, more, bytesMax, isNew);
     }
 
     boolean hasRecursive() {

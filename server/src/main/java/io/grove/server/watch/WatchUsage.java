@@ -1,6 +1,7 @@
 package io.grove.server.watch;
 
 import io.grove.server.shares.Owner;
+import io.grove.server.shares.Sketch;
 import io.grove.server.shares.Usage;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -11,6 +12,7 @@ final class WatchUsage {
     private final Usage usage = new Usage();
     private final Map<String, Integer> countsByTenant = new ConcurrentHashMap<>();
     private final AtomicInteger count = new AtomicInteger();
+    private final Sketch.Builder paths = new Sketch.Builder();
 
     /** Adds watches and bytes to a watcher's usage; negative amounts subtract. */
     void charge(Watcher watcher, int watches, long bytes) {
@@ -38,10 +40,23 @@ final class WatchUsage {
 
     /**
      * Whether a sink that uses {@code sinkBytes} may take {@code moreBytes} within its owner's fair share of watch
-     * memory.
+     * memory. Restored watches get eight ninths instead of four fifths, so that all admitted watches fit after a
+     * failover even if they do not split evenly.
      */
-    boolean allows(Owner owner, long sinkBytes, long moreBytes, long bytesMax) {
-        return usage.allowsMost(owner, sinkBytes, moreBytes, bytesMax - bytes());
+    boolean allows(Owner owner, long sinkBytes, long moreBytes, long bytesMax, boolean isNew) {
+        long free = bytesMax - bytes();
+        return moreBytes <= free && usage.allowsMost(owner, sinkBytes, moreBytes, isNew ? free : 2 * free);
+    }
+
+    /** Records the current size of a path whose watches have changed. */
+    void updateSketch(WatchedPath at) {
+        int bytes = at.fixedBytes();
+        paths.resized(at.path.value().hashCode(), at.sketchedBytes, bytes);
+        at.sketchedBytes = bytes;
+    }
+
+    Sketch sketch() {
+        return paths.build();
     }
 
     int count() {

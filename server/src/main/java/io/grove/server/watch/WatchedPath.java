@@ -30,6 +30,9 @@ final class WatchedPath {
 
     private @Nullable NumberedWatch oldest;
 
+    /** The size with which the path is recorded in the sketch of the watched paths. */
+    int sketchedBytes;
+
     WatchedPath(int slot, ZnodePath path) {
         this.slot = slot;
         this.path = path;
@@ -130,6 +133,15 @@ final class WatchedPath {
     /** The size of the path and its sets. */
     long bytes() {
         return pathBytes + bytes(data) + bytes(children) + bytes(persistent) + bytes(recursive);
+    }
+
+    /** The part of {@link #bytes} that does not depend on the number of watchers; 0 if the path has no watch. */
+    int fixedBytes() {
+        int sets = 0;
+        for (WatchMode mode : SET_MODES) {
+            sets += watchers(mode) == null ? 0 : 1;
+        }
+        return sets == 0 && oldest == null ? 0 : pathBytes + sets * WatchBytes.SMALLEST_SET;
     }
 
     private static long bytes(@Nullable SlotSet set) {

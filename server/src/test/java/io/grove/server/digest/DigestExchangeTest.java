@@ -337,7 +337,9 @@ class DigestExchangeTest {
         MemberId listener = addListeners(1).get(0);
         FailoverReserve reserve = new FailoverReserve(1_000, () -> 0);
         members.get(M2).exchange.maintain(Map.of("watches", reserve));
-        assertThat(reserve.admissionLimit()).as("a third of 90% of two limits").isEqualTo(600);
+        assertThat(reserve.admissionLimit())
+                .as("90% of a remaining member's limit")
+                .isEqualTo(900);
 
         // m1 runs an earlier version, which reports no load.
         Load assumed = new Load(0, 1_000);
@@ -379,6 +381,9 @@ class DigestExchangeTest {
         used.set(100);
 
         assertThat(callsOf(M2)).isEqualTo(2);
+        assertThat(callsOf(M3)).as("the others ask for the new load").isEqualTo(2);
+        assertThat(callsOf(M3)).isZero();
+        assertThat(callsOf(M2)).isZero();
     }
 
     private void report(MemberId id, Load load) {
@@ -459,7 +464,7 @@ class DigestExchangeTest {
                     members.keySet(), voters, Optional.ofNullable(leader), id.equals(leader) && !away.isEmpty());
         }
 
-        private CompletableFuture<DigestExchange.Response> ask(MemberId member, List<Long> zxids) {
+        private CompletableFuture<DigestExchange.Response> ask(MemberId member, List<Long> zxids, boolean hasNewLoad) {
             asked++;
             if (away.contains(member)) {
                 return CompletableFuture.failedFuture(new IllegalStateException("away"));
@@ -468,6 +473,9 @@ class DigestExchangeTest {
             Map<Long, Long> digests =
                     isSilent ? new HashMap<>() : members.get(member).marks.at(zxids);
             Member other = members.get(member);
+            if (hasNewLoad) {
+                other.exchange.otherLoadChanged();
+            }
             ClockReading reading = new ClockReading(other.clock.wallMillis(), clock.nanos(), clock.nanos());
             return CompletableFuture.completedFuture(new DigestExchange.Response(
                     digests,

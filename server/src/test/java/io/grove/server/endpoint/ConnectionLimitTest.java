@@ -81,8 +81,6 @@ class ConnectionLimitTest {
 
     @Test
     void newSessionsShareTheAdmissionLimitByAddress() throws IOException {
-        limit.reserve().update(List.of(new Load(0, 18), new Load(0, 18)));
-        assertThat(limit.reserve().admissionLimit()).isEqualTo(11);
         SocketAddress server = handshakeServer();
         for (int i = 0; i < 10; i++) {
             assertThat(isServed("127.0.0.1", server)).isTrue();
@@ -90,6 +88,8 @@ class ConnectionLimitTest {
         assertThat(limit.admitsSession("127.0.0.1")).isTrue();
 
         assertThat(isServed("127.0.0.2", server)).isTrue();
+        limit.reserve().update(List.of(new Load(10, 18), new Load(10, 18)));
+        assertThat(limit.reserve().admissionLimit()).isEqualTo(11);
         assertThat(limit.admitsSession("127.0.0.1")).isFalse();
         assertThat(limit.admitsSession("127.0.0.2")).isTrue();
 

@@ -64,7 +64,7 @@ class PeerDigestsTest {
                 .start();
         try (PeerDigests digests = digestsAt(silent.getPort())) {
             await().atMost(LONG).until(() -> {
-                var unused = digests.ask(PEER, List.of());
+                var unused = digests.ask(PEER, List.of(), false);
                 return connections.get() > 1;
             });
         } finally {
@@ -76,7 +76,8 @@ class PeerDigestsTest {
     void aResponseCarriesTheClockOfItsMember() throws Exception {
         MemberFacts facts = new MemberFacts(1, 0, 0, "", true, Map.of());
 
-        assertThat(ask(new DigestGrpcService(() -> GROUP, new DigestMarks(), () -> facts, Optional::empty, time))
+        assertThat(ask(new DigestGrpcService(
+                                () -> GROUP, new DigestMarks(), () -> facts, Optional::empty, () -> {}, time))
                         .clock())
                 .contains(new ClockReading(time.wallMillis(), time.nanos(), time.nanos()));
     }
@@ -102,7 +103,7 @@ class PeerDigestsTest {
         try (PeerDigests digests = digestsAt(server.getPort())) {
             // The first call of a cold JVM can exceed the deadline.
             return await().ignoreExceptions()
-                    .until(() -> digests.ask(PEER, List.of()).get(), Objects::nonNull);
+                    .until(() -> digests.ask(PEER, List.of(), false).get(), Objects::nonNull);
         } finally {
             server.shutdownNow();
         }

@@ -45,7 +45,7 @@ final class SimDigests {
         DigestExchange exchange = new DigestExchange(
                 id,
                 marks,
-                (member, zxids) -> ask(id, clock, member, zxids),
+                (member, zxids, hasNewLoad) -> ask(id, clock, member, zxids),
                 new ClockSkew(clock),
                 this::ensemble,
                 FeatureLevel.KNOWN,

@@ -48,7 +48,7 @@ class WatchReserveTest {
     @Test
     void newWatchesLeaveTheReserveForRestoredWatches() {
         int admitted = 0;
-        while (client.call(added(newWatch())) instanceof Reply.WatchAdded) {
+        while (addedAtOnce(newWatch())) {
             admitted++;
         }
         assertThat(member.core().counts().watchesBytes()).isBetween(BYTES_MAX * 4 / 10, BYTES_MAX * 6 / 10);
@@ -56,6 +56,45 @@ class WatchReserveTest {
         PlainStream moved = PlainStream.open(member, kind).reconnect();
 
         assertThat(restore(moved, admitted / 2)).isTrue();
+    }
+
+    @Test
+    void aBurstOfWatchesContinuesAfterTheNextLoadReport() {
+        Watch next = newWatch();
+        while (addedAtOnce(next)) {
+            next = newWatch();
+        }
+        assertThat(client.stream().submit(Long.MAX_VALUE, 0, added(next)) != null)
+                .as("a ZooKeeper client waits instead of being rejected")
+                .isEqualTo(kind == ClientKind.ZOOKEEPER);
+
+        othersUse(0);
+
+        assertThat(client.call(added(next))).isInstanceOf(Reply.WatchAdded.class);
+    }
+
+    @Test
+    void aMemberThatHasMostClientsAfterARestartStillAdmitsTheirWatches() {
+        PlainStream moved = client.reconnect();
+        assertThat(restore(moved, 55)).isTrue();
+        assertThat(member.core().counts().watchesBytes()).isGreaterThan(BYTES_MAX * 65 / 100);
+        reserve.update(List.of(
+                new FailoverReserve.Load(BYTES_MAX * 3 / 10, BYTES_MAX), new FailoverReserve.Load(0, BYTES_MAX)));
+        keepAlive(moved, TIMEOUT_MS);
+
+        assertThat(moved.call(added(newWatch()))).isInstanceOf(Reply.WatchAdded.class);
+    }
+
+    @Test
+    void pathsThatAllMembersHaveNeedNoReserve() {
+        for (int i = 0; i < 50; i++) {
+            reserve.update(Collections.nCopies(2, reserve.load()));
+            assertThat(client.call(added(newWatch()))).isInstanceOf(Reply.WatchAdded.class);
+        }
+        assertThat(member.core().counts().watchesBytes()).isGreaterThan(BYTES_MAX * 55 / 100);
+
+        client.call(new Request.RemoveWatch(new WatchSelection.All()));
+        assertThat(reserve.load()).isEqualTo(new FailoverReserve.Load(0, BYTES_MAX));
     }
 
     @Test
@@ -144,6 +183,11 @@ class WatchReserveTest {
         assertThat(large.core().counts().watches()).isBetween(10_000, 20_000);
         large.time().advance(10);
         assertThat(large.core().counts().watchesBytes()).isZero();
+    }
+
+    private boolean addedAtOnce(Watch watch) {
+        return client.stream().submit(watch.id(), 0, added(watch)) == null
+                && client.replies().stream().allMatch(Reply.WatchAdded.class::isInstance);
     }
 
     private void keepAlive(PlainStream stream, long durationMs) {

@@ -12,10 +12,10 @@ import java.util.stream.Stream;
 /** Checks the members' capacity for watches and connections. */
 final class CapacityRules {
     /**
-     * The share of the admission limit at which a warning is given. It is just below two thirds, from where a member
-     * rejects new watches of one tenant at one client address, to keep capacity for other clients.
+     * The share of one member's limit from which the ensemble's load causes a warning. It is just below two thirds,
+     * from where a member rejects new watches of one tenant at one client address, to keep capacity for other clients.
      */
-    static final double ADMITTED_SHARE_MAX = 0.6;
+    static final double ENSEMBLE_SHARE_MAX = 0.6;
 
     /**
      * The share of a member's limit that is treated as usable after a failover: clients do not spread evenly, and no
@@ -37,39 +37,46 @@ final class CapacityRules {
                 case "watches_bytes" ->
                     new Resource("watches", "watches", "GROVE_HEAP, or watches.bytes.max if it is set,");
                 case "watch_streams" -> new Resource("watch streams", "watch streams", "sessions.max");
+                case "connections_per_address" ->
+                    new Resource("connections from one address", "connections", "connections.per.address.max");
+                case "streams_per_address" ->
+                    new Resource("streams from one address", "streams", "streams.per.address.max");
                 default -> new Resource(capacity.getResource(), "clients", "the limit");
             };
         }
 
         Next next() {
-            return Next.change("raise " + remedy + " on all members, unless a client leaks " + name);
+            return Next.change("raise " + remedy + " on all members, unless a client leaks " + demand);
         }
     }
 
-    /** Warns about each resource for which a member is near its admission limit. */
+    /**
+     * Warns about each resource for which a member could not serve the clients of all members. Nothing spreads clients
+     * evenly, so after a rolling restart it may have them all.
+     */
     static Stream<Finding> nearLimit(GetStatusResponse status) {
         return status.getCapacitiesList().stream()
-                .filter(capacity -> capacity.getUsed() >= ADMITTED_SHARE_MAX * capacity.getAdmissionLimit())
+                .filter(capacity -> ensembleShare(capacity) >= ENSEMBLE_SHARE_MAX)
                 .map(capacity -> {
                     Resource resource = Resource.of(capacity);
-                    long used = capacity.getUsed();
-                    long limit = capacity.getAdmissionLimit();
-                    String sentence = used < limit
-                            ? " uses " + 100 * used / limit + "% of its capacity for " + resource.name()
-                                    + "; by 100% it rejects new "
+                    String sentence = capacity.getUsed() < capacity.getAdmissionLimit()
+                            ? " would use " + Math.round(100 * ensembleShare(capacity)) + "% of its capacity for "
+                                    + resource.name() + " if all clients moved to it, and could then reject new "
                             : " has no capacity for more " + resource.name() + ", and rejects new ";
                     return new Finding(
-                            NEAR_LIMIT,
-                            Severity.WARNING,
-                            id(status) + sentence + resource.demand() + " to leave room for a failover",
-                            resource.next());
+                            NEAR_LIMIT, Severity.WARNING, id(status) + sentence + resource.demand(), resource.next());
                 });
+    }
+
+    /** Members of earlier versions report only their own use. */
+    private static double ensembleShare(Capacity capacity) {
+        return Math.max(capacity.getEnsembleShare(), (double) capacity.getUsed() / capacity.getLimit());
     }
 
     /** Warns about each resource of the stopped member for which the other members have too little free capacity. */
     static Stream<Finding> shortages(GetStatusResponse stopped, List<GetStatusResponse> others) {
         return stopped.getCapacitiesList().stream()
-                .filter(capacity -> capacity.getUsed() > freeCapacity(capacity.getResource(), others))
+                .filter(capacity -> !fits(capacity, others))
                 .map(Resource::of)
                 .map(resource -> new Finding(
                         NEAR_LIMIT,
@@ -79,11 +86,18 @@ final class CapacityRules {
                         resource.next()));
     }
 
-    private static long freeCapacity(String resource, List<GetStatusResponse> members) {
-        return members.stream()
+    /** Whether the others have enough free capacity in total, or one of them for all clients, who share paths. */
+    private static boolean fits(Capacity moving, List<GetStatusResponse> members) {
+        List<Capacity> others = members.stream()
                 .flatMap(member -> member.getCapacitiesList().stream())
-                .filter(capacity -> capacity.getResource().equals(resource))
+                .filter(capacity -> capacity.getResource().equals(moving.getResource()))
+                .toList();
+        long free = others.stream()
                 .mapToLong(capacity -> Math.max(0, Math.round(USABLE_SHARE * capacity.getLimit()) - capacity.getUsed()))
                 .sum();
+        // The share is that of the stopped member, because a voter's share omits the clients of listeners.
+        double all = moving.getEnsembleShare() * moving.getLimit();
+        return moving.getUsed() <= free
+                || (all > 0 && others.stream().anyMatch(capacity -> all <= USABLE_SHARE * capacity.getLimit()));
     }
 }

@@ -118,20 +118,20 @@ class MemberRulesTest {
     }
 
     @Test
-    void aCapacityIsReportedFromThreeFifthsOfItsAdmissionLimit() {
+    void aCapacityIsReportedOnceTheClientsOfAllMembersWouldTakeThreeFifthsOfIt() {
         Capacity.Builder watches =
-                status.addCapacitiesBuilder().setResource("watches_bytes").setLimit(5_000);
-        watches.setUsed(599).setAdmissionLimit(1_000);
+                status.addCapacitiesBuilder().setResource("watches_bytes").setLimit(1_000);
+        watches.setUsed(200).setAdmissionLimit(700).setEnsembleShare(0.599);
         assertThat(found()).isEmpty();
 
-        watches.setUsed(600);
-        status.addCapacitiesBuilder().setResource("connections").setLimit(100);
+        watches.setEnsembleShare(0.6);
+        // A member of an earlier version reports no share.
+        status.addCapacitiesBuilder().setResource("connections").setUsed(60).setLimit(100);
         assertThat(found())
                 .containsExactly(
-                        "GroveCapacityNearLimit: m1 uses 60% of its capacity for watches; by 100% it rejects new"
-                                + " watches to leave room for a failover",
-                        "GroveCapacityNearLimit: m1 has no capacity for more connections, and rejects new sessions to"
-                                + " leave room for a failover");
+                        "GroveCapacityNearLimit: m1 would use 60% of its capacity for watches if all clients moved to"
+                                + " it, and could then reject new watches",
+                        "GroveCapacityNearLimit: m1 has no capacity for more connections, and rejects new sessions");
     }
 
     @Test
@@ -146,7 +146,7 @@ class MemberRulesTest {
         assertThat(alerts.get("GroveCertificateEnds")).endsWith("< " + MemberRules.CERTIFICATE_DAYS_MIN + " * 86400");
         assertThat(alerts.get("GroveSessionsNearLimit")).endsWith("> " + MemberRules.SESSIONS_SHARE_MAX);
         assertThat(alerts.get("GroveStateNearLimit")).endsWith("> " + MemberRules.STATE_SHARE_MAX);
-        assertThat(alerts.get("GroveCapacityNearLimit")).endsWith("* " + CapacityRules.ADMITTED_SHARE_MAX);
+        assertThat(alerts.get("GroveCapacityNearLimit")).endsWith(">= " + CapacityRules.ENSEMBLE_SHARE_MAX);
         assertThat(alerts.get("GroveBackupOld")).endsWith("> " + MemberRules.BACKUP_INTERVALS_MAX);
     }
 

@@ -223,6 +223,17 @@ class StopRulesTest {
     }
 
     @Test
+    void watchesOnPathsThatTheOthersHaveAlreadyNeedNoRoom() {
+        ensemble(3, 0);
+        for (String id : List.of("m1", "m2", "m3")) {
+            watches(id, 700);
+            responses.get(id).getCapacitiesBuilder(0).setEnsembleShare(0.72);
+        }
+
+        assertThat(stoppable()).containsExactly("m1", "m2", "m3");
+    }
+
+    @Test
     void capacityOfAnEarlierVersionIsReportedAsUncheckedOnlyIfNeeded() {
         ensemble(3, 0);
         watches("m1", 400);

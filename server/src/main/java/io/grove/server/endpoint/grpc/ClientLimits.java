@@ -14,6 +14,7 @@ import io.grove.server.metrics.ServerMeters;
 import io.grove.server.request.Overload;
 import io.grove.server.request.Reply.Rejection;
 import io.grove.server.security.PasswordGuard;
+import io.grove.server.shares.Reserves;
 import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.Contexts;
@@ -123,6 +124,18 @@ final class ClientLimits extends ServerTransportFilter implements ServerIntercep
         streamsPerAddressMax = new AddressLimit(config.get(Settings.STREAMS_PER_ADDRESS_MAX));
         callsPerConnectionMax = new AddressLimit(config.get(Settings.CALLS_PER_CONNECTION_MAX));
         this.meters = meters;
+    }
+
+    /** Adds the streams of the busiest address to the member's reported capacities. */
+    void report(Reserves reserves) {
+        streamsPerAddressMax.report(reserves, Reserves.STREAMS_PER_ADDRESS, this::streamsOfBusiestAddress);
+    }
+
+    private synchronized long streamsOfBusiestAddress() {
+        return addresses.values().stream()
+                .mapToInt(address -> address.streams)
+                .max()
+                .orElse(0);
     }
 
     private static Set<String> names(MethodDescriptor<?, ?>... methods) {

@@ -102,6 +102,7 @@ public final class GrpcEndpoint implements AutoCloseable {
         BackupCalls backups = new BackupCalls(services, headers, executor, backupWriter);
         cluster = new ClusterGrpcService(services, headers, version, backups, calls);
         ClientLimits limits = new ClientLimits(config, services.meters());
+        limits.report(services.core().pipeline().reserves());
         List<ServerServiceDefinition> own = List.of(
                 LateParsing.of(new TreeGrpcService(services.core().pipeline(), calls, headers, scans(headers))),
                 LateParsing.of(new SessionGrpcService(services, calls, headers, heartbeatExecutor, loops::current)),

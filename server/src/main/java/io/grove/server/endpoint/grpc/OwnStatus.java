@@ -91,9 +91,10 @@ final class OwnStatus {
         return services.core().pipeline().reserves().byResource().entrySet().stream()
                 .map(reserve -> Capacity.newBuilder()
                         .setResource(reserve.getKey())
-                        .setUsed(reserve.getValue().load().used())
+                        .setUsed(reserve.getValue().used())
                         .setLimit(reserve.getValue().limit())
                         .setAdmissionLimit(reserve.getValue().admissionLimit())
+                        .setEnsembleShare(reserve.getValue().ensembleShare())
                         .build())
                 .toList();
     }

@@ -152,7 +152,8 @@ final class SimEndpoint {
         return new DigestExchange(
                 self,
                 new DigestMarks(),
-                (member, zxids) -> CompletableFuture.failedFuture(new IllegalStateException("no other member")),
+                (member, zxids, hasNewLoad) ->
+                        CompletableFuture.failedFuture(new IllegalStateException("no other member")),
                 new ClockSkew(new SystemTicker()),
                 () -> alone,
                 FeatureLevel.KNOWN,
