@@ -286,7 +286,7 @@ public final class Settings {
     public static final Setting<Long> WATCHES_BYTES_MAX = ROWS.add(HeapShare.WATCHES.largeLimit(
             "watches.bytes.max",
             "[Memory for all watches](../operate/memory.md#watches), including the failover reserve. Further"
-                    + " watches fail with OVERLOADED."));
+                    + " watches fail with OVERLOADED, or with BADARGUMENTS on the ZooKeeper port."));
     public static final Setting<Integer> READ_COST_MAX = ROWS.add(count(
             "read.cost.max",
             "100000000",
@@ -324,15 +324,16 @@ public final class Settings {
             10_000,
             "How often members report live sessions to the leader, and the leader checks for expiry."));
     public static final Setting<Long> REQUEST_TIMEOUT = ROWS.add(duration(
-            "request.timeout", "10s", 100, 600_000, "Timeout of a unary write, or of a read that waits for a zxid."));
+            "request.timeout", "10s", 100, 600_000, "Timeout of a unary write, or of a read that waits for a zxid. A ZooKeeper client's read waits for its"
+ + " session timeout, if that is longer."));
     public static final Setting<Long> STALENESS_MAX = ROWS.add(duration(
             "staleness.max",
             "5s",
             100,
             600_000,
             "Maximum age of a member's state and of its last confirmation by a leader with a majority. Beyond"
-                    + " it, the member is not ready and serves only STALE reads, and its clients switch"
-                    + " members."));
+                    + " it, the member is not ready and serves only STALE reads; the other reads of sessions wait."
+                    + " Its clients switch members at once only if the member itself lags."));
     public static final Setting<Long> ELECTION_TIMEOUT_MIN = ROWS.add(duration(
             "election.timeout.min",
             "400ms",

@@ -17,7 +17,7 @@ public record AcceptedException(String name, Predicate<BadDay> cases, Set<String
     private static final String JOBS = Loss.JOB.title();
 
     /** A member disconnects a client whose session of 10 s has not been confirmed for this time. */
-    private static final int UNCONFIRMED_MS = 2_000;
+    private static final int UNCONFIRMED_MS = 3_000;
 
     /** A member that lags by this time disconnects its clients. */
     private static final int STALE_MS = 5_000;
@@ -60,8 +60,8 @@ public record AcceptedException(String name, Predicate<BadDay> cases, Set<String
     private static boolean interruptsConfirmations(BadDay day) {
         return switch (day.kind()) {
             case SYNC -> electsOnSlowDisks(day);
-            case STALL -> day.severity() > UNCONFIRMED_MS && losesItsLeader(day);
-            case PAUSE -> day.severity() > UNCONFIRMED_MS;
+            case STALL -> day.severity() >= UNCONFIRMED_MS && losesItsLeader(day);
+            case PAUSE -> day.severity() >= UNCONFIRMED_MS;
             case LOSS -> day.severity() >= 20;
             case LINK -> true;
             case RTT -> day.severity() >= 500 && losesItsLeader(day);
