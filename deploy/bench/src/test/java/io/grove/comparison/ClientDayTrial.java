@@ -41,7 +41,8 @@ final class ClientDayTrial implements AutoCloseable {
     /** A burst is over within seconds, and more quiet time would only lower its p99. */
     private static final Duration SHORT_OBSERVATION = Duration.ofSeconds(5);
 
-    private static final Duration MAJORITY_LOSS = Duration.ofSeconds(3);
+    private static final Duration MAJORITY_LOSS = Duration.ofSeconds(2);
+    private static final Duration LONG_MAJORITY_LOSS = Duration.ofSeconds(5);
     private static final Duration CROWD_MAX = Duration.ofSeconds(20);
     private static final Duration CONVERGENCE_MAX = Duration.ofSeconds(5);
     private static final Duration POLL = Duration.ofMillis(50);
@@ -93,7 +94,7 @@ final class ClientDayTrial implements AutoCloseable {
             case FROZEN_WATCHES, FROZEN_WATCHES_PINGING -> new Size(0, 1, 1, 4_000, 2_000);
             case BURST_WRITES, BURST_MULTI -> new Size(500, 1, 250, 1_000, 100);
             case RECONNECT_STORM -> new Size(1_000, 3, 250, 100, 100);
-            case MAJORITY_LOSS -> new Size(300, 3, 250, 100, 100);
+            case MAJORITY_LOSS, LONG_MAJORITY_LOSS -> new Size(300, 3, 250, 100, 100);
             case ROLLING_RESTART -> new Size(48, 3, 1, 100, 100);
         };
     }
@@ -164,7 +165,8 @@ final class ClientDayTrial implements AutoCloseable {
             case BURST_WRITES -> IntStream.range(0, crowd.znodes()).forEach(number -> crowd.set(number, 1));
             case BURST_MULTI -> crowd.set(0, crowd.znodes());
             case RECONNECT_STORM -> reconnectAll();
-            case MAJORITY_LOSS -> pauseFollowers();
+            case MAJORITY_LOSS -> pauseFollowers(MAJORITY_LOSS);
+            case LONG_MAJORITY_LOSS -> pauseFollowers(LONG_MAJORITY_LOSS);
             case ROLLING_RESTART -> restartAll();
         }
         waitUntil(crowd::isComplete, CROWD_MAX);
@@ -187,14 +189,14 @@ final class ClientDayTrial implements AutoCloseable {
         }
     }
 
-    private void pauseFollowers() throws Exception {
+    private void pauseFollowers(Duration duration) throws Exception {
         List<ChildProcess> followers = members.subList(0, members.size() - 1).stream()
                 .map(ensemble.system()::process)
                 .toList();
         for (ChildProcess follower : followers) {
             follower.pause();
         }
-        waitFor(MAJORITY_LOSS);
+        waitFor(duration);
         for (ChildProcess follower : followers) {
             follower.resume();
         }

@@ -324,8 +324,12 @@ public final class Settings {
             10_000,
             "How often members report live sessions to the leader, and the leader checks for expiry."));
     public static final Setting<Long> REQUEST_TIMEOUT = ROWS.add(duration(
-            "request.timeout", "10s", 100, 600_000, "Timeout of a unary write, or of a read that waits for a zxid. A ZooKeeper client's read waits for its"
- + " session timeout, if that is longer."));
+            "request.timeout",
+            "10s",
+            100,
+            600_000,
+            "Timeout of a unary write, or of a read that waits for a zxid. A ZooKeeper client's read waits for its"
+                    + " session timeout, if that is longer."));
     public static final Setting<Long> STALENESS_MAX = ROWS.add(duration(
             "staleness.max",
             "5s",

@@ -19,6 +19,8 @@ public enum ClientDay {
     BURST_MULTI,
     RECONNECT_STORM,
     MAJORITY_LOSS,
+    /** Longer than a member may keep an idle client whose session it cannot renew. */
+    LONG_MAJORITY_LOSS,
     ROLLING_RESTART;
 
     /** A name such as {@code frozen-reads}. */
@@ -28,7 +30,16 @@ public enum ClientDay {
 
     /** Whether the case itself interrupts the service, whatever the members do. */
     boolean stopsService() {
-        return this == MAJORITY_LOSS || this == ROLLING_RESTART;
+        return this == MAJORITY_LOSS || this == LONG_MAJORITY_LOSS || this == ROLLING_RESTART;
+    }
+
+    /**
+     * Whether Grove accepts more of this harm than ZooKeeper has. A ZooKeeper server answers pings by itself, so its
+     * clients stay connected even when their sessions are about to expire.
+     */
+    boolean accepts(Loss loss) {
+        return this == LONG_MAJORITY_LOSS
+                && (loss == Loss.CONNECTION || loss == Loss.LATCH || loss == Loss.NATIVE_LOCK);
     }
 
     /** See {@link CaseNames#matching}. */

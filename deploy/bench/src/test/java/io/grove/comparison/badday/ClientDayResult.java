@@ -21,9 +21,15 @@ public record ClientDayResult(ClientDay day, Map<String, SystemOutcome> outcomes
     public record SystemOutcome(Map<ClientGroup, GroupOutcome> groups, int failedMembers) {}
 
     public boolean isFailure() {
-        return hasVerdict()
-                && outcomes.get(GROVE).groups().keySet().stream()
-                        .anyMatch(group -> !worse(group).isEmpty());
+        return hasVerdict() && outcomes.get(GROVE).groups().keySet().stream().anyMatch(this::isFailure);
+    }
+
+    private boolean isFailure(ClientGroup group) {
+        List<String> accepted = Arrays.stream(Loss.values())
+                .filter(day::accepts)
+                .map(Loss::title)
+                .toList();
+        return !accepted.containsAll(worse(group));
     }
 
     private boolean hasVerdict() {
@@ -75,6 +81,8 @@ public record ClientDayResult(ClientDay day, Map<String, SystemOutcome> outcomes
         if (!system.equals(GROVE) || !hasVerdict()) {
             return "-";
         }
-        return worse(group).isEmpty() ? "ok" : "WORSE: " + String.join(", ", worse(group));
+        return worse(group).isEmpty()
+                ? "ok"
+                : (isFailure(group) ? "WORSE: " : "accepted: ") + String.join(", ", worse(group));
     }
 }

@@ -89,6 +89,19 @@ class ClientDayResultTest {
     }
 
     @Test
+    void aLongLossOfTheMajorityMayCostConnectionsButNoSessions() {
+        SystemOutcome control = new SystemOutcome(Map.of(CURATOR, FINE), 0);
+        for (Loss loss : List.of(Loss.CONNECTION, Loss.SESSION)) {
+            Map<String, SystemOutcome> outcomes =
+                    Map.of(GROVE, new SystemOutcome(Map.of(CURATOR, losing(loss, 1)), 0), ZOOKEEPER, control);
+
+            assertThat(new ClientDayResult(ClientDay.LONG_MAJORITY_LOSS, outcomes).isFailure())
+                    .isEqualTo(loss == Loss.SESSION);
+            assertThat(new ClientDayResult(MAJORITY_LOSS, outcomes).isFailure()).isTrue();
+        }
+    }
+
+    @Test
     void oneSystemAloneHasNoVerdict() {
         SystemOutcome grove = new SystemOutcome(Map.of(CURATOR, p99(5_000)), 0);
         assertThat(new ClientDayResult(FLOOD_READS, Map.of(GROVE, grove)).isFailure())
