@@ -66,7 +66,7 @@ public final class EventBatch {
         Set<List<WatchEvent>> lists = identitySet();
         lists.addAll(bySink.values());
         Memory contents = lists.size() == 1 ? null : new Memory(contentBytes(lists), null);
-        Map<List<WatchEvent>, EventBatch> batches = new IdentityHashMap<>();
+        IdentityHashMap<List<WatchEvent>, EventBatch> batches = new IdentityHashMap<>();
         lists.forEach(events -> batches.put(events, new EventBatch(zxid, events, contents)));
         bySink.forEach((sink, events) -> sink.deliver(Objects.requireNonNull(batches.get(events))));
     }
