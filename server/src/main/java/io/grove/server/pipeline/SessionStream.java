@@ -300,7 +300,7 @@ public final class SessionStream {
         }
     }
 
-    /** The endpoint has received a large request that restores watches, and will submit it once it is decoded. */
+    /** The endpoint is receiving a large request that restores watches, and will submit it once it is decoded. */
     public void expectRestore() {
         StreamRequests attached = requests;
         if (attached != null) {

@@ -12,6 +12,7 @@ import io.grove.server.session.SessionConnection;
 import io.grove.server.session.SessionOutbox;
 import io.grove.server.state.LocalState;
 import io.grove.server.watch.CatchUp;
+import io.grove.server.watch.ChangeHistory;
 import io.grove.server.watch.ReplayBudget;
 import io.grove.server.watch.Watch;
 import io.grove.server.watch.WatchEvent;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -93,25 +93,82 @@ final class StreamReplay {
                 .filter(watch -> watch.mode() == WatchMode.ONE_SHOT_EXISTS)
                 .map(Watch::path)
                 .collect(Collectors.toSet());
-        Supplier<List<WatchEvent>> events = () -> {
+        firstZxid = OptionalLong.of(firstZxid.orElse(seenZxid));
+        hasGaps |= fromZxid > firstZxid.getAsLong();
+        Job job = new Job(current, catchUp, fired, absent, budget);
+        if (costlyReads.isCostly(job.read())) {
+            hasGaps = true;
+            replayedZxid = current.zxid();
+            sendLater(job, onOverflow);
+            return;
+        }
+        job.run();
+        hasGaps |= !job.isComplete || catchUp.dropped() > 0;
+        job.events.forEach(event -> replayedZxid = Math.max(replayedZxid, event.zxid()));
+        offer(current, job.events);
+    }
+
+    /** The computation of one replay. What it may read is decided at once, which bounds the work of a reconnect storm. */
+    private final class Job {
+        private final MachineState current;
+        private final CatchUp catchUp;
+        private final List<WatchEvent> fired;
+        private final Set<ZnodePath> absent;
+        private final boolean searches;
+        private final boolean walks;
+        private final long cost;
+        private boolean isComplete;
+        private List<WatchEvent> events = List.of();
+
+        Job(MachineState current, CatchUp catchUp, List<WatchEvent> fired, Set<ZnodePath> absent, ReplayBudget budget) {
+            this.current = current;
+            this.catchUp = catchUp;
+            this.fired = fired;
+            this.absent = absent;
+            ChangeHistory.Extent extent = catchUp.extentIn(state.history());
+            isComplete = extent.reachesBack() && budget.take(connection.owner(), extent.changes());
+            searches = isComplete || budget.take(connection.owner(), extent.deletions());
+            long searchCost = isComplete ? extent.changes() : searches ? extent.deletions() : 0;
+            long walkCost = extent.reachesBack() ? 0 : catchUp.walkCost();
+            walks = !extent.reachesBack() && costlyReads.check(connection.owner(), read(searchCost + walkCost)) == null;
+            cost = searchCost + (walks ? walkCost : 0);
+            if (!searches || (!isComplete && !walks)) {
+                logIncomplete("the member has no capacity to search for all changes");
+            }
+        }
+
+        AimedRead read() {
+            return read(cost);
+        }
+
+        private AimedRead read(long znodes) {
+            return new AimedRead(current, false, znodes, root -> {
+                run();
+                return new Reply.WatchAdded();
+            });
+        }
+
+        /** May run on any thread. It holds the state lock only while it copies from the history. */
+        void run() {
+            boolean wasComplete = isComplete;
+            state.locked(() -> {
+                // The history may have dropped changes while this job has waited.
+                isComplete = isComplete && catchUp.extentIn(state.history()).reachesBack();
+                if (searches) {
+                    catchUp.search(state.history(), !isComplete);
+                }
+            });
+            catchUp.evaluate(isComplete);
+            if (walks || isComplete != wasComplete) {
+                catchUp.walk();
+            }
             long firedBytes = fired.stream().mapToLong(WatchEvent::bytes).sum();
             catchUp.truncate(bytes -> outbox.hasSpaceFor(firedBytes + bytes));
             if (catchUp.dropped() > 0) {
                 logIncomplete("the oldest " + catchUp.dropped() + " events do not fit in outboxes.bytes.max");
             }
-            return catchUp.events(fired, absent);
-        };
-        boolean isComplete = catchUp.search(state.history(), cost -> budget.take(connection.owner(), cost));
-        firstZxid = OptionalLong.of(firstZxid.orElse(seenZxid));
-        hasGaps |= !isComplete || fromZxid > firstZxid.getAsLong();
-        if (!isComplete && walksLater(current, catchUp, events, onOverflow)) {
-            replayedZxid = current.zxid();
-            return;
+            events = catchUp.events(fired, absent);
         }
-        List<WatchEvent> missed = events.get();
-        hasGaps |= catchUp.dropped() > 0;
-        missed.forEach(event -> replayedZxid = Math.max(replayedZxid, event.zxid()));
-        offer(current, missed);
     }
 
     /** Omits the events that have already reached these one-shot watches through an earlier part of the restore. */
@@ -121,35 +178,23 @@ final class StreamReplay {
                 .toList();
     }
 
-    /** Walks a small tree at once, and a large one on the costly read threads, which then send the events. */
-    private boolean walksLater(
-            MachineState current, CatchUp catchUp, Supplier<List<WatchEvent>> events, Runnable onOverflow) {
-        AimedRead walk = new AimedRead(current, false, catchUp.walkCost(), root -> {
-            catchUp.walk();
-            return new Reply.WatchAdded();
-        });
-        if (!costlyReads.isCostly(walk)) {
-            catchUp.walk();
-            return false;
-        }
-        if (costlyReads.check(connection.owner(), walk) != null) {
-            logIncomplete("reading the watched znodes would exceed read.cost.max");
-            return false;
-        }
-        SessionOutbox.Slot slot = outbox.reserve(current.zxid());
+    /** Runs a large job on the costly read threads, which then send its events. */
+    private void sendLater(Job job, Runnable onOverflow) {
+        long zxid = job.current.zxid();
+        SessionOutbox.Slot slot = outbox.reserve(zxid);
         Consumer<ServerResponse> send = response -> {
             boolean wasEnded = outbox.isEnded();
             outbox.fill(
                     slot,
                     response.reply() instanceof Reply.Rejection bug
                             ? new OutboundFrame.Ended(bug)
-                            : new OutboundFrame.Events(current.zxid(), true, events.get()));
+                            : new OutboundFrame.Events(zxid, true, job.events));
             if (!wasEnded && outbox.isEnded()) {
                 onOverflow.run();
             }
         };
-        costlyReads.submit(new CostlyReads.Requester(connection.owner(), () -> outbox.isWanted(slot), send), walk);
-        return true;
+        costlyReads.submit(
+                new CostlyReads.Requester(connection.owner(), () -> outbox.isWanted(slot), send), job.read());
     }
 
     private void offer(MachineState current, List<WatchEvent> events) {

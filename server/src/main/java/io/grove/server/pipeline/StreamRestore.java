@@ -22,8 +22,14 @@ import org.jspecify.annotations.Nullable;
  * lock, unless a method says otherwise.
  */
 final class StreamRestore {
-    /** A restore is complete when no further request has arrived for this time. */
-    private static final long PAUSE_MS = 250;
+    /**
+     * A restore is complete when no further request has begun to arrive for this time. It is short, because the client
+     * is already connected, and its watches are not registered yet.
+     */
+    private static final long PAUSE_MS = 25;
+
+    /** The pause after a large request, which may be one of many on a slow link. */
+    private static final long PAUSE_AFTER_LARGE_MS = 250;
 
     private final LocalState state;
     private final Scheduler scheduler;
@@ -35,6 +41,7 @@ final class StreamRestore {
     private volatile @Nullable Restore open;
 
     private volatile boolean isRequestExpected;
+    private boolean hasLargeRequest;
     private long requestCount;
 
     /**
@@ -57,7 +64,7 @@ final class StreamRestore {
         return watches;
     }
 
-    /** The client has not paused: the endpoint has a further request, and will submit it. Needs no lock. */
+    /** The client has not paused: the endpoint is receiving a large request, and will submit it. Needs no lock. */
     void expectRequest() {
         isRequestExpected = true;
     }
@@ -72,6 +79,7 @@ final class StreamRestore {
         if (isRequestExpected) {
             state.locked(() -> {
                 isRequestExpected = false;
+                hasLargeRequest = true;
                 awaitPause();
             });
         }
@@ -102,7 +110,7 @@ final class StreamRestore {
                     complete();
                 }
             };
-            scheduler.schedule(() -> state.locked(check), PAUSE_MS);
+            scheduler.schedule(() -> state.locked(check), hasLargeRequest ? PAUSE_AFTER_LARGE_MS : PAUSE_MS);
         }
     }
 

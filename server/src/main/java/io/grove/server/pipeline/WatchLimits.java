@@ -5,6 +5,7 @@ import io.grove.api.internal.text.Escapes;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
 import io.grove.server.request.Overload;
+import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply;
 import io.grove.server.security.RejectionLog;
 import io.grove.server.session.SessionConnection;
@@ -25,8 +26,10 @@ import org.slf4j.LoggerFactory;
 final class WatchLimits {
     private static final Logger LOG = LoggerFactory.getLogger(WatchLimits.class);
     private static final long RETRY_AFTER_MS = 1_000;
+
+    /** Names no limit, so that this delay is not counted as an overload. */
     private static final Reply.Rejection GROWING =
-            Reply.Rejection.overloaded(Overload.REQUESTS, "watch memory is filling quickly", RETRY_AFTER_MS);
+            Reply.Rejection.of(RejectionReason.OVERLOADED, "watch memory is filling quickly");
 
     private final LocalState state;
     private final Throttle throttle;
@@ -61,7 +64,9 @@ final class WatchLimits {
     Reply.@Nullable Rejection check(SessionConnection connection, Watch watch, boolean isNew) {
         Reply.Rejection rejection = connection.kind().hasCountLimits() ? checkCount(connection) : null;
         rejection = rejection == null && isNew ? checkTenant(connection) : rejection;
-        rejection = rejection == null ? checkMemory(connection, watch, isNew) : rejection;
+        // A ZooKeeper client has passed delayOf, but the watches of its earlier requests may have been added since.
+        long newBytesMax = connection.kind().repeatsRequests() ? memory.admissionLimit() : memory.nextAdmissionLimit();
+        rejection = rejection == null ? checkMemory(connection, watch, isNew, newBytesMax) : rejection;
         return logged(connection, connection.sessionId(), watch, rejection);
     }
 
@@ -71,7 +76,7 @@ final class WatchLimits {
      */
     Reply.@Nullable Rejection check(WatchStream stream, boolean isNew) {
         Reply.Rejection rejection = checkTenant(stream);
-        rejection = rejection == null ? checkMemory(stream, stream.watch(), isNew) : rejection;
+        rejection = rejection == null ? checkMemory(stream, stream.watch(), isNew, memory.admissionLimit()) : rejection;
         return logged(stream, SessionId.NONE, stream.watch(), rejection);
     }
 
@@ -106,9 +111,9 @@ final class WatchLimits {
                 Overload.TENANT_WATCHES, tenant.name(), limit, "watches on this member", RETRY_AFTER_MS);
     }
 
-    private Reply.@Nullable Rejection checkMemory(WatchSink sink, Watch watch, boolean isNew) {
+    private Reply.@Nullable Rejection checkMemory(WatchSink sink, Watch watch, boolean isNew, long newBytesMax) {
         WatchTable watches = state.watches();
-        long bytesMax = isNew ? memory.admissionLimit() : memory.limit();
+        long bytesMax = isNew ? newBytesMax : memory.limit();
         if (watches.hasCapacity(sink, watch, bytesMax, isNew)) {
             return null;
         }

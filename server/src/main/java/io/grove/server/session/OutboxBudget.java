@@ -93,9 +93,18 @@ public final class OutboxBudget {
         return sendable.get() > bytesMax;
     }
 
-    /** Whether this much more would leave a quarter of the limit, if the blocked outboxes gave way. */
+    /**
+     * Whether this much more would leave a quarter of the limit, if the stalled outboxes gave way. Must not be called
+     * under an outbox's lock.
+     */
     boolean hasSpaceFor(long bytes) {
-        return sendable.get() + bytes <= bytesMax - bytesMax / 4;
+        long excess = total.get() + bytes - (bytesMax - bytesMax / 4);
+        return excess <= 0
+                || excess
+                        <= candidates().stream()
+                                .filter(Candidate::isStalled)
+                                .mapToLong(Candidate::bytes)
+                                .sum();
     }
 
     /**

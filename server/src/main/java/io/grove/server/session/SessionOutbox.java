@@ -392,8 +392,8 @@ public final class SessionOutbox {
     }
 
     /** Whether an optional frame of this size, which cannot wait, would leave space for the frames that are needed. */
-    public synchronized boolean hasSpaceFor(long size) {
-        return bytes + size <= limits.bytesMax() - limits.bytesMax() / 4
+    public boolean hasSpaceFor(long size) {
+        return bytes() + size <= limits.bytesMax() - limits.bytesMax() / 4
                 && (size <= SMALL_BYTES || budget.hasSpaceFor(size));
     }
 

@@ -148,8 +148,10 @@ public final class FailoverReserve {
             onOneMember -= common.getMax();
             leastCommon = Math.min(leastCommon, common.getMin());
         }
-        // A failed member's clients need no further memory for what their next member has already.
-        long afterFailure = total - (all.size() - majority(all.size())) * leastCommon;
+        // A failed member's clients need no further memory for what their next member has already, and no member needs
+        // more than it would for all clients.
+        int remaining = majority(all.size());
+        long afterFailure = Math.min(total - (all.size() - remaining) * leastCommon, remaining * onOneMember);
         counted.set(own.used());
         outlook = new Outlook(all.size(), capacity(all) - afterFailure, onOneMember);
     }

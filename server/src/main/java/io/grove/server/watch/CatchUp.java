@@ -24,7 +24,7 @@ import java.util.function.LongPredicate;
  *
  * <p>The history names the changed znodes. If it is too short, the tree shows those that were created or set. A
  * deletion is reported only if the history has it, because the tree cannot tell a deleted znode from one that never
- * existed. Not thread-safe; only {@link #search} needs the state lock.
+ * existed. Not thread-safe; needs the state lock only where a method says so.
  */
 public final class CatchUp {
     private static final Comparator<Found> ORDER =
@@ -40,6 +40,7 @@ public final class CatchUp {
     /** The events that were found, oldest first. */
     private final PriorityQueue<Found> found = new PriorityQueue<>(ORDER);
 
+    private List<IndexedChange> changes = List.of();
     private long foundCount;
     private long bytes;
 
@@ -62,18 +63,29 @@ public final class CatchUp {
         this.bytesMax = bytesMax;
     }
 
+    /** What the history has for these watches. Needs the state lock. */
+    public ChangeHistory.Extent extentIn(ChangeHistory history) {
+        return history.extent(watches, seenZxid);
+    }
+
     /**
-     * Searches the history, which must end at this state.
-     *
-     * @param mayRead whether this number of changes may be read
-     * @return whether the history has named all changed znodes; otherwise {@link #walk} finds more
+     * Copies the changes of these watches from the history, which may have moved on since this state. Needs the state
+     * lock.
      */
-    public boolean search(ChangeHistory history, LongPredicate mayRead) {
-        ChangeHistory.Search search = history.search(watches, seenZxid, scope::concerns, mayRead);
+    public void search(ChangeHistory history, boolean onlyDeletions) {
+        changes = history.search(watches, seenZxid, onlyDeletions, scope::concerns);
+    }
+
+    /**
+     * Derives the events from the changes that {@link #search} has found.
+     *
+     * @param isComplete whether those are all changes; otherwise only deletions are used, and {@link #walk} finds more
+     */
+    public void evaluate(boolean isComplete) {
         Map<Subject, WatchEvent> last = new LinkedHashMap<>();
-        for (IndexedChange next : search.changes()) {
+        for (IndexedChange next : changes) {
             for (WatchableChange watchable : WatchableChange.of(next.change())) {
-                if (scope.awaits(watchable) && watchable.isVisibleTo(access)) {
+                if (next.zxid() <= state.zxid() && scope.awaits(watchable) && watchable.isVisibleTo(access)) {
                     Subject subject = Subject.of(watchable.type(), watchable.path());
                     replace(last, subject, subject.event(watchable.type(), next.zxid()));
                 }
@@ -81,7 +93,7 @@ public final class CatchUp {
         }
         last.forEach((subject, event) -> {
             Znode znode = state.tree().find(subject.path());
-            if (znode != null && search.isComplete()) {
+            if (znode != null && isComplete) {
                 check(subject, znode);
             } else if (znode == null
                     && event.type() == WatchEventType.NODE_DELETED
@@ -89,7 +101,6 @@ public final class CatchUp {
                 add(event);
             }
         });
-        return search.isComplete();
     }
 
     /** Makes this the subject's last event. A creation keeps its position, which is before those of the children. */

@@ -20,7 +20,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
-import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -221,33 +220,36 @@ public final class ChangeHistory {
     }
 
     /**
-     * The result of a search.
+     * What the history has after a zxid for some watches.
      *
-     * @param changes the matching changes in order
-     * @param isComplete false if changes may be missing; the list then has only deletions
+     * @param reachesBack whether it still has all their changes
+     * @param changes the number of changes that a search reads
+     * @param deletions the number that a search for deletions reads
      */
-    record Search(List<IndexedChange> changes, boolean isComplete) {}
+    public record Extent(boolean reachesBack, long changes, long deletions) {}
 
-    /**
-     * Finds the changes after a zxid for several watches, in one pass. If the history is too short, or too long to
-     * read, it finds only the deletions that the history still has.
-     *
-     * @param mayRead whether this number of changes may be read
-     */
-    Search search(List<Watch> watches, long zxid, Predicate<Change> matches, LongPredicate mayRead) {
+    Extent extent(List<Watch> watches, long zxid) {
+        Set<RecentChanges> parts = changedParts(watches, zxid);
+        return new Extent(
+                watches.stream().allMatch(watch -> reachBack(partsFor(watch, zxid), zxid)),
+                countAfter(parts, zxid, false),
+                countAfter(parts, zxid, true));
+    }
+
+    /** The matching changes, or only deletions, after a zxid for several watches, in order. */
+    List<IndexedChange> search(List<Watch> watches, long zxid, boolean onlyDeletions, Predicate<Change> matches) {
+        return inOrder(changedParts(watches, zxid), zxid, onlyDeletions, matches)
+                .toList();
+    }
+
+    private Set<RecentChanges> changedParts(List<Watch> watches, long zxid) {
         Set<RecentChanges> parts = new LinkedHashSet<>();
-        boolean isComplete = true;
         for (Watch watch : watches) {
-            List<RecentChanges> ofWatch = partsFor(watch, zxid);
-            isComplete &= reachBack(ofWatch, zxid);
             if (lastChanges.hasAfter(zxid, watch)) {
-                parts.addAll(ofWatch);
+                parts.addAll(partsFor(watch, zxid));
             }
         }
-        isComplete = isComplete && mayRead.test(countAfter(parts, zxid, false));
-        return isComplete || mayRead.test(countAfter(parts, zxid, true))
-                ? new Search(inOrder(parts, zxid, !isComplete, matches).toList(), isComplete)
-                : new Search(List.of(), false);
+        return parts;
     }
 
     /**

@@ -24,7 +24,7 @@ record Subject(ZnodePath path, boolean isChildren) {
 
     private @Nullable WatchEvent changeAfter(long zxid, Znode znode) {
         if (isChildren) {
-            return znode.pzxid() > Math.max(zxid, znode.czxid())
+            return znode.pzxid() > zxid && (znode.pzxid() > znode.czxid() || znode.descendants() > 0)
                     ? event(WatchEventType.NODE_CHILDREN_CHANGED, znode.pzxid())
                     : null;
         }

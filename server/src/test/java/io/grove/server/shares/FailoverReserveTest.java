@@ -60,6 +60,16 @@ class FailoverReserveTest {
         assertThat(own.admissionLimit()).isCloseTo(admissionLimit, withinPercentage(3));
     }
 
+    @Test
+    void anEmptyMemberDoesNotHideWhatTheOthersHaveInCommon() {
+        Load shared = new Load(600_000, 1_000_000, sketch(0, 2_000));
+        FailoverReserve own = new FailoverReserve(1_000_000, 1_000_000, () -> 600_000, shared::shareable);
+
+        own.update(List.of(shared, shared, shared, new Load(0, 1_000_000)));
+
+        assertThat(own.admissionLimit()).isEqualTo(900_000);
+    }
+
     private static Sketch sketch(int member, int common) {
         Sketch.Builder sketch = new Sketch.Builder();
         for (int i = 0; i < 2_000; i++) {

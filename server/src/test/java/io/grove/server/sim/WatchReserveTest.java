@@ -74,6 +74,18 @@ class WatchReserveTest {
     }
 
     @Test
+    void theWatchesOfAZooKeeperClientAreNotRejectedBecauseTheyWaitedTogether() {
+        PlainStream waiting = PlainStream.open(member, ClientKind.ZOOKEEPER);
+        waiting.submit(new Request.Sync());
+        for (int i = 0; i < 50; i++) {
+            waiting.submit(added(newWatch()));
+        }
+        member.time().advance(500);
+
+        assertThat(waiting.replies()).hasSize(51).noneMatch(Reply.Rejection.class::isInstance);
+    }
+
+    @Test
     void aMemberThatHasMostClientsAfterARestartStillAdmitsTheirWatches() {
         PlainStream moved = client.reconnect();
         assertThat(restore(moved, 55)).isTrue();

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.Executor;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -44,6 +45,7 @@ class ZooKeeperReplayTest {
 
     private final TestConfig config = new TestConfig().with(Settings.HISTORY_CHANGES_MAX, HISTORY);
     private final List<Long> responseZxids = new ArrayList<>();
+    private Executor reads;
     private SimMember member;
     private SessionStream writer;
     private SessionStream client;
@@ -129,12 +131,51 @@ class ZooKeeperReplayTest {
         start(HISTORY_SOURCE, "/a", "/b", "/c");
         write("set /b", "set /a");
 
+        client.expectRestore();
         restore("persistent /a", "persistent /c");
         write("set /c");
         restore("persistent /b", "recursive /a");
 
         assertThat(events()).containsExactly("data_changed /b", "data_changed /a", "data_changed /c");
         assertThat(responseZxids).containsExactly(seenZxid, seenZxid);
+    }
+
+    @Test
+    void aSmallRestoreSoonGetsEveryEvent() {
+        start(HISTORY_SOURCE, "/a", "/a/leader");
+        restore("recursive /a");
+        member.time().advance(30);
+
+        write("delete /a/leader", "create /a/leader");
+
+        assertThat(events()).containsExactly("deleted /a/leader", "created /a/leader");
+    }
+
+    @Test
+    void aLargeReplayIsComputedOnAnotherThreadForTheStateOfItsRestore() {
+        config.with(Settings.HISTORY_CHANGES_MAX, 1_000).with(Settings.CHEAP_READ_MAX, 1);
+        List<Runnable> costly = new ArrayList<>();
+        reads = costly::add;
+        start(HISTORY_SOURCE, "/a", "/a/set", "/a/gone");
+        write("set /a/set", "delete /a/gone");
+        restore("recursive /a");
+        assertThat(events()).isEmpty();
+
+        write("create /a/brief", "delete /a/brief");
+        costly.forEach(Runnable::run);
+
+        assertThat(events())
+                .containsExactly("data_changed /a/set", "deleted /a/gone", "created /a/brief", "deleted /a/brief");
+    }
+
+    @Test
+    void aWriteThatCreatesAZnodeWithAChildChangesItsChildren() {
+        start(HISTORY_SOURCE);
+        submit(new Command.Multi(List.of(States.create("/a", null), States.create("/a/b", null))));
+
+        restore("persistent /a");
+
+        assertThat(events()).containsExactly("created /a", "children_changed /a");
     }
 
     @Test
@@ -228,6 +269,7 @@ class ZooKeeperReplayTest {
                             seenZxid, List.of(new Watch(1, ZnodePath.ROOT, WatchMode.PERSISTENT_RECURSIVE))));
             member.time().advance(LONG_MS);
             frozen.outbox().transportFull();
+            member.time().advance(LONG_MS);
         }
 
         restore("recursive /");
@@ -246,7 +288,7 @@ class ZooKeeperReplayTest {
 
     /** Creates znodes that the client has seen. For the tree as the source, the history then moves on. */
     private void start(String source, String... paths) {
-        member = new SimMember(config.build());
+        member = reads == null ? new SimMember(config.build()) : new SimMember(config.build(), reads);
         writer = open();
         client = open();
         write("create /busy");

@@ -20,7 +20,6 @@ import io.grove.tree.ZnodePath;
 import io.grove.tree.ZnodeTree;
 import java.util.List;
 import java.util.Set;
-import java.util.function.LongPredicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,7 +28,7 @@ class CatchUpTest {
     private static final int BYTES_MAX = 1 << 20;
 
     private final ChangeHistory history = new ChangeHistory(new ChangeHistory.Limits(100, BYTES_MAX), at -> null);
-    private LongPredicate mayRead = changes -> true;
+    private boolean readsAllChanges = true;
     private ZnodeTree tree = ZnodeTree.initial();
     private long zxid = 10;
     private AccessTable policy = AccessTable.EMPTY;
@@ -58,7 +57,10 @@ class CatchUpTest {
                 tree, SessionTable.empty(), QuotaTable.EMPTY, policy, zxid, 0, FeatureLevel.ACCESS);
         List<Watch> watches = List.of(new Watch(1, new ZnodePath(path), mode));
         CatchUp catchUp = new CatchUp(state, watches, Caller.ANONYMOUS, seenZxid, BYTES_MAX);
-        if (!catchUp.search(history, mayRead)) {
+        boolean isComplete = readsAllChanges && catchUp.extentIn(history).reachesBack();
+        catchUp.search(history, !isComplete);
+        catchUp.evaluate(isComplete);
+        if (!isComplete) {
             catchUp.walk();
         }
         return WatchMatrixTest.texts(catchUp.events(List.of(), Set.of()));
@@ -76,24 +78,22 @@ class CatchUpTest {
     }
 
     @Test
-    void readsOnlyTheDeletionsOfAHistoryThatIsTooLongToSearch() {
+    void theTreeCompletesTheDeletionsOfTheHistory() {
         create("/a");
         create("/a/gone");
         long seen = zxid;
         delete("/a/gone");
         set("/a");
 
-        mayRead = changes -> changes <= 1;
+        readsAllChanges = false;
         assertThat(missed("/a", WatchMode.PERSISTENT_RECURSIVE, seen)).containsExactly("De /a/gone []", "Da /a []");
-        mayRead = changes -> false;
-        assertThat(missed("/a", WatchMode.PERSISTENT_RECURSIVE, seen)).containsExactly("Da /a []");
     }
 
     /** A resumed watch reveals nothing at a closed path to a caller without a grant (CLOSED_IS_CLOSED). */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void findsNothingAtAClosedPath(boolean searchesAllChanges) throws EditRejectedException {
-        mayRead = changes -> searchesAllChanges || changes == 1;
+        readsAllChanges = searchesAllChanges;
         policy = policy.with(List.of(new AccessEdit.SetMode(new ZnodePath("/a/closed"), PathMode.CLOSED)), 1);
         create("/a");
         create("/a/closed");

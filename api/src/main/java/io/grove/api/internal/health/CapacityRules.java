@@ -68,9 +68,11 @@ final class CapacityRules {
                 });
     }
 
-    /** Members of earlier versions report only their own use. */
+    /** Members of earlier versions report no share, and reject new demand by their own admission limit. */
     private static double ensembleShare(Capacity capacity) {
-        return Math.max(capacity.getEnsembleShare(), (double) capacity.getUsed() / capacity.getLimit());
+        return capacity.getEnsembleShare() > 0
+                ? capacity.getEnsembleShare()
+                : (double) capacity.getUsed() / Math.max(1, capacity.getAdmissionLimit());
     }
 
     /** Warns about each resource of the stopped member for which the other members have too little free capacity. */

@@ -126,7 +126,11 @@ class MemberRulesTest {
 
         watches.setEnsembleShare(0.6);
         // A member of an earlier version reports no share.
-        status.addCapacitiesBuilder().setResource("connections").setUsed(60).setLimit(100);
+        status.addCapacitiesBuilder()
+                .setResource("connections")
+                .setUsed(50)
+                .setLimit(100)
+                .setAdmissionLimit(50);
         assertThat(found())
                 .containsExactly(
                         "GroveCapacityNearLimit: m1 would use 60% of its capacity for watches if all clients moved to"

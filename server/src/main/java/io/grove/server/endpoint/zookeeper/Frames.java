@@ -117,6 +117,12 @@ final class Frames {
         return isWaitingForMemory;
     }
 
+    /** Whether a large request that restores watches has begun to arrive, and is not complete yet. */
+    boolean isReceivingRestore() {
+        OpCode opCode = reserved > 0 || isWaitingForMemory ? opCode() : null;
+        return opCode != null && opCode.restoresWatches();
+    }
+
     /** The pipeline has accepted the requests of all frames so far. */
     void submitted() {
         if (held > 0) {

@@ -201,6 +201,9 @@ final class ResponseWriter {
                 bytes += EVENT_HEADER_BYTES + event.path().value().length();
             }
         }
+        if (!events.hasNext()) {
+            events = Collections.emptyIterator(); // An exhausted iterator would keep its whole list in memory.
+        }
         writer.writeAll(batch);
         if (isResync) {
             cutOff("this member caught up from a snapshot, or a write had too many watch events");

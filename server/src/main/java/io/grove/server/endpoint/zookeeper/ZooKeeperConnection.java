@@ -175,6 +175,9 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
         } finally {
             stream.flush();
         }
+        if (!responses.isEnded() && frames.isReceivingRestore()) {
+            stream.expectRestore();
+        }
         pending = requests.size();
         retryIfThrottled();
         // Before the session is open, some data is read but not processed, so that a disconnect is noticed.
