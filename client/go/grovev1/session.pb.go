@@ -2113,7 +2113,8 @@ func (x *HeartbeatAck) GetZoneAdvice() *ZoneAdvice {
 	return nil
 }
 
-// The member has lost or regained contact with a leader. Without contact, requests that need a leader wait.
+// The member has lost or regained contact with a leader. Only members of version 0.2 and earlier send it. Later members
+// let requests wait, and end the stream when the session's confirmation limit has passed.
 type ContactChanged struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Whether it has contact.
