@@ -5,6 +5,7 @@ import io.grove.server.request.Reply.Rejection;
 import io.grove.server.session.SendBuffers;
 import io.grove.server.session.SessionOutbox;
 import io.grove.server.time.Ticker;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -34,7 +35,7 @@ public final class BufferBudget implements SendBuffers {
 
     private static final long RETRY_AFTER_MS = 100;
 
-    /** A search that finds too few stalled holders is not repeated for this long, because it scans all holders. */
+    /** A search for stalled holders is not repeated for this long, because it scans all holders. */
     private static final long SEARCH_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final Overload limit;
@@ -45,6 +46,9 @@ public final class BufferBudget implements SendBuffers {
     // Changed under this object's lock; the bytes are also read without it.
     private final Set<Holder> holders = new HashSet<>();
     private final AtomicLong bytes = new AtomicLong();
+    /** The holders that looked stalled in the last search, and have not been examined yet. */
+    private final ArrayDeque<Holder> suspects = new ArrayDeque<>();
+
     private long searchedNanos;
 
     /** Creates a budget of which nothing is reserved. */
@@ -62,12 +66,17 @@ public final class BufferBudget implements SendBuffers {
      *     must not block or call back
      */
     public Holder open(Consumer<Rejection> disconnect) {
-        return open(disconnect, () -> TimeUnit.NANOSECONDS.toMillis(ticker.nanos()));
+        return open(disconnect, () -> TimeUnit.NANOSECONDS.toMillis(ticker.nanos()), () -> Long.MAX_VALUE);
     }
 
-    /** Like {@link #open(Consumer)}, with the clock in milliseconds by which the connection's stalls are measured. */
-    synchronized Holder open(Consumer<Rejection> disconnect, LongSupplier clock) {
-        Holder holder = new Holder(disconnect, clock);
+    /**
+     * Like {@link #open(Consumer)}, for a connection whose stalls can be measured more exactly.
+     *
+     * @param clock the connection's own clock, in milliseconds
+     * @param socketSilenceMs how long its socket has transferred nothing; {@link Long#MAX_VALUE} if that is unknown
+     */
+    synchronized Holder open(Consumer<Rejection> disconnect, LongSupplier clock, LongSupplier socketSilenceMs) {
+        Holder holder = new Holder(disconnect, clock, socketSilenceMs);
         holders.add(holder);
         return holder;
     }
@@ -91,37 +100,42 @@ public final class BufferBudget implements SendBuffers {
         return bytes() > bytesMax / 2;
     }
 
-    /** Leaves a quarter of the budget to the responses that cannot wait. */
+    /** Leaves a quarter of the budget to the responses that cannot wait, and another to clients that are not slow. */
     @Override
-    public boolean makeRoom(long more) {
-        BooleanSupplier fits = () -> bytes() + Math.min(more, bytesMax / 4) <= bytesMax - bytesMax / 4;
-        if (!fits.getAsBoolean()) {
-            List<Holder> closed = new ArrayList<>();
-            synchronized (this) {
-                closeStalled(fits, closed);
-            }
-            disconnect(closed);
+    public boolean makeRoom(long more, boolean isSlow) {
+        long usable = isSlow ? bytesMax / 2 : bytesMax - bytesMax / 4;
+        long needed = Math.min(more, bytesMax / 4);
+        if (bytes() + needed <= usable) {
+            return true;
         }
-        return fits.getAsBoolean();
+        List<Holder> closed = new ArrayList<>();
+        synchronized (this) {
+            closeStalled(() -> bytes() + needed <= usable, closed);
+        }
+        disconnect(closed);
+        return bytes() + needed <= usable;
     }
 
     /** Closes stalled holders, the largest first, until a condition holds. */
     private void closeStalled(BooleanSupplier isEnough, List<Holder> closed) {
-        if (isEnough.getAsBoolean() || ticker.nanos() - searchedNanos < SEARCH_PAUSE_NANOS) {
-            return;
-        }
-        List<Holder> stalled = holders.stream()
-                .filter(Holder::isStalled)
-                .sorted(Comparator.comparingLong(holder -> -holder.held))
-                .toList();
-        for (Holder holder : stalled) {
-            holder.close();
-            closed.add(holder);
-            if (isEnough.getAsBoolean()) {
-                return;
+        while (!isEnough.getAsBoolean() && (!suspects.isEmpty() || findSuspects())) {
+            Holder holder = suspects.removeFirst();
+            if (holder.isStalled()) {
+                holder.close();
+                closed.add(holder);
             }
         }
-        searchedNanos = ticker.nanos();
+    }
+
+    private boolean findSuspects() {
+        if (ticker.nanos() - searchedNanos >= SEARCH_PAUSE_NANOS) {
+            searchedNanos = ticker.nanos();
+            holders.stream()
+                    .filter(holder -> holder.isSilent() || holder.isOverdue())
+                    .sorted(Comparator.comparingLong(holder -> -holder.held))
+                    .forEach(suspects::addLast);
+        }
+        return !suspects.isEmpty();
     }
 
     private void closeExcess(List<Holder> closed) {
@@ -145,6 +159,7 @@ public final class BufferBudget implements SendBuffers {
     public final class Holder implements AutoCloseable {
         private final Consumer<Rejection> disconnect;
         private final LongSupplier clock;
+        private final LongSupplier socketSilenceMs;
         private volatile long progressMs;
 
         // The reserved bytes. Guarded by the enclosing {@link BufferBudget}.
@@ -160,8 +175,9 @@ public final class BufferBudget implements SendBuffers {
 
         private long dueSinceMs;
 
-        private Holder(Consumer<Rejection> disconnect, LongSupplier clock) {
+        private Holder(Consumer<Rejection> disconnect, LongSupplier clock, LongSupplier socketSilenceMs) {
             this.disconnect = disconnect;
+            this.socketSilenceMs = socketSilenceMs;
             this.clock = clock;
         }
 
@@ -210,7 +226,7 @@ public final class BufferBudget implements SendBuffers {
             held += more;
             bytes.addAndGet(more);
             due += Math.min(0, more);
-            if (held > SMALL_BYTES && (wasSmall || more < 0)) {
+            if (held == more || more < 0) {
                 progressed();
             }
             if (held > SMALL_BYTES && (wasSmall || due <= 0)) {
@@ -240,12 +256,20 @@ public final class BufferBudget implements SendBuffers {
             }
         }
 
-        /** A short silence counts only while the member waits for the client, and not the reverse. */
         private boolean isStalled() {
-            long nowMs = clock.getAsLong();
-            return held > SMALL_BYTES
-                    && ((awaited > 0 && nowMs - progressMs >= SessionOutbox.STALL_MS)
-                            || nowMs - dueSinceMs > timeoutMs);
+            if (isSilent() && socketSilenceMs.getAsLong() < SessionOutbox.STALL_MS) {
+                progressed();
+            }
+            return isSilent() || isOverdue();
+        }
+
+        /** A short silence counts only while the member waits for the client, and not the reverse. */
+        private boolean isSilent() {
+            return held > 0 && awaited > 0 && clock.getAsLong() - progressMs >= SessionOutbox.STALL_MS;
+        }
+
+        private boolean isOverdue() {
+            return held > SMALL_BYTES && clock.getAsLong() - dueSinceMs > timeoutMs;
         }
 
         /** Releases reserved bytes. */

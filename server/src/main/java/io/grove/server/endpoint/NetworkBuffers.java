@@ -65,22 +65,26 @@ public record NetworkBuffers(
 
     /** Opens a connection's account in the memory budget for requests. It closes with the connection. */
     public BufferBudget.Holder requestsOf(Channel channel) {
-        return holder(requests, channel, TransferProgress::ofReads);
+        return holder(requests, channel, TransferProgress::ofReads, () -> Long.MAX_VALUE);
     }
 
     /** Opens a connection's account in the memory budget for responses. It closes with the connection. */
     public BufferBudget.Holder responsesOf(Channel channel) {
-        return holder(responses, channel, TransferProgress::ofWrites);
+        return holder(responses, channel, TransferProgress::ofWrites, () -> TransferProgress.sendSilenceMs(channel));
     }
 
     private BufferBudget.Holder holder(
-            BufferBudget pool, Channel channel, Function<Runnable, ChannelHandler> observer) {
+            BufferBudget pool,
+            Channel channel,
+            Function<Runnable, ChannelHandler> observer,
+            LongSupplier socketSilenceMs) {
         BufferBudget.Holder holder = pool.open(
                 rejection -> {
                     Overloads.count(meters, rejection);
                     cutOff(channel, rejection.message());
                 },
-                clocks.computeIfAbsent(channel.eventLoop(), LoopClock::new));
+                clocks.computeIfAbsent(channel.eventLoop(), LoopClock::new),
+                socketSilenceMs);
         channel.pipeline().addFirst(observer.apply(holder::progressed));
         Future<?> unused = channel.closeFuture().addListener(closed -> holder.close());
         return holder;

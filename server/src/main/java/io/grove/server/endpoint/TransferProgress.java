@@ -1,6 +1,8 @@
 package io.grove.server.endpoint;
 
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
+import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.grpc.netty.shaded.io.netty.channel.ChannelException;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
@@ -8,6 +10,7 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.channel.ChannelProgressiveFuture;
 import io.grpc.netty.shaded.io.netty.channel.ChannelProgressiveFutureListener;
 import io.grpc.netty.shaded.io.netty.channel.ChannelPromise;
+import io.grpc.netty.shaded.io.netty.channel.epoll.EpollSocketChannel;
 import java.util.concurrent.Future;
 
 /**
@@ -44,6 +47,20 @@ final class TransferProgress {
                                 : promise);
             }
         };
+    }
+
+    /**
+     * How long the kernel has sent no data on a connection; {@link Long#MAX_VALUE} if that is unknown. The kernel takes
+     * more of a write only when much of its buffer is free, so the handlers alone would miss a slow reader's progress.
+     */
+    static long sendSilenceMs(Channel channel) {
+        try {
+            return channel instanceof EpollSocketChannel socket
+                    ? socket.tcpInfo().lastDataSent()
+                    : Long.MAX_VALUE;
+        } catch (ChannelException closed) {
+            return Long.MAX_VALUE;
+        }
     }
 
     /** Reports the progress of one write, and passes its result to the writer's promise. */

@@ -77,6 +77,7 @@ final class AdmissionController {
         private int requests;
         private long bytes;
         private boolean isStalled;
+        private volatile boolean isPaused;
 
         private Share(Owner owner, boolean canWait) {
             this.owner = owner;
@@ -105,7 +106,7 @@ final class AdmissionController {
 
         /** If this client can wait, what others hold counts four thirds, so a client that is alone loses nothing. */
         private long free(long max, long total, long own) {
-            return Math.max(0, max - total - (canWait ? (total - own) / 3 : 0));
+            return Math.max(0, max - total - (canWait || isPaused ? (total - own) / 3 : 0));
         }
 
         private Reply.Rejection rejection(Overload limit, long own, long free, long max) {
@@ -115,6 +116,11 @@ final class AdmissionController {
                             + " in flight free, and no client may hold more than remains free: this client holds " + own
                             + Usage.neighboursOf(owner),
                     RETRY_AFTER_MS);
+        }
+
+        /** Records whether this share's reads wait for its client. It then leaves capacity as if it could wait. */
+        void setPaused(boolean isPaused) {
+            this.isPaused = isPaused;
         }
 
         /** Records whether this share's requests wait for a client that has stopped reading. */

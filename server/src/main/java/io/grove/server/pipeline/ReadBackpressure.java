@@ -113,7 +113,8 @@ final class ReadBackpressure {
         return new Read(query, bytes, mayPause);
     }
 
-    private long responseBytes(Query query, long writtenBytes) {
+    /** The estimated size of a response, if an earlier write may first store this many bytes. */
+    long responseBytes(Query query, long writtenBytes) {
         MachineState current = state.current();
         if (query instanceof Query.Get get) {
             Znode znode = current.tree().find(get.path());
@@ -121,21 +122,24 @@ final class ReadBackpressure {
         }
         if (query instanceof Query.Batch batch) {
             long bytes = 0;
-            for (Iterator<Query> parts = batch.queries().iterator();
-                    parts.hasNext() && bytes < outbox.backlogBytes(); ) {
+            for (Iterator<Query> parts = batch.queries().iterator(); parts.hasNext() && bytes < outbox.bytesMax(); ) {
                 bytes += LISTED_ZNODE_BYTES + responseBytes(parts.next(), writtenBytes);
             }
-            return Math.min(bytes, outbox.backlogBytes());
+            return bytes;
         }
         if (query instanceof Query.Paged) {
             return outbox.backlogBytes() / PAGE_PART;
         }
         long znodes = QueryCost.of(current, query, new Viewer(connection.sessionId(), connection.caller()));
-        return Math.min(LISTED_ZNODE_BYTES * znodes, outbox.backlogBytes());
+        return Math.min(LISTED_ZNODE_BYTES * znodes, outbox.bytesMax());
     }
 
     private boolean pauses(Query query) {
+        boolean wasPaused = isPaused;
         isPaused = shouldWait(query);
+        if (isPaused != wasPaused) {
+            share.setPaused(isPaused);
+        }
         if (isPaused) {
             outbox.onProgress(() -> scheduler.schedule(() -> state.locked(this::resume), 0));
         }

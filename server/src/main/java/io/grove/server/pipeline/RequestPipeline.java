@@ -126,7 +126,7 @@ public final class RequestPipeline {
         admission = new AdmissionController(
                 config.get(Settings.REQUESTS_IN_FLIGHT_MAX), config.get(Settings.BYTES_IN_FLIGHT_MAX));
         credentials = new Credentials(state, reads.gate(), admission, config, ports);
-        outboxes = new OutboxBudget(config.get(Settings.OUTBOXES_BYTES_MAX), ports.ticker());
+        outboxes = new OutboxBudget(config.get(Settings.OUTBOXES_BYTES_MAX), ports.ticker(), ports.scheduler());
         Throttle throttle = new Throttle(
                 state,
                 ports.scheduler(),

@@ -28,6 +28,9 @@ final class StreamReads {
     /** Time between two checks for free capacity. */
     private static final long CHECK_MS = 50;
 
+    /** A read waits for memory at most this often, because the frames that wait behind it may hold that memory. */
+    private static final int DEFERRALS_MAX = 200;
+
     private static final String OVERTAKEN =
             "this member caught up from a snapshot, which may include writes that came after the read";
 
@@ -127,10 +130,11 @@ final class StreamReads {
         }
         Slot slot = connection.outbox().reserve(root.zxid());
         watches.registerFor(read);
+        CostlyRead costly = new CostlyRead(xid, read, bytes, aimed, slot);
         if (hasCapacity) {
-            submit(xid, read, bytes, aimed, slot);
+            costly.submit();
         } else {
-            submitLater(xid, read, bytes, aimed, slot);
+            costly.submitLater();
         }
     }
 
@@ -140,39 +144,68 @@ final class StreamReads {
         return rejection == null ? share.admit(bytes) : rejection;
     }
 
-    private void submit(long xid, Request.Read read, long bytes, AimedRead aimed, Slot slot) {
-        reads.costly()
-                .submit(
-                        new CostlyReads.Requester(
-                                connection.owner(),
-                                () -> connection.outbox().isWanted(slot),
-                                reply -> computed(xid, read, bytes, slot, reply)),
-                        aimed);
-    }
+    /** A costly read that has its position in the outbox. */
+    private final class CostlyRead {
+        private final long xid;
+        private final Request.Read read;
+        private final long bytes;
+        private final AimedRead aimed;
+        private final Slot slot;
+        private final long responseBytes;
+        private int deferrals;
 
-    private void submitLater(long xid, Request.Read read, long bytes, AimedRead aimed, Slot slot) {
-        Runnable again = () -> state.locked(() -> {
-            if (connection.isReleased() || !connection.outbox().isWanted(slot)) {
-                return;
-            }
-            if (admit(bytes, aimed) == null) {
-                submit(xid, read, bytes, aimed, slot);
-            } else {
-                submitLater(xid, read, bytes, aimed, slot);
-            }
-        });
-        scheduler.schedule(again, CHECK_MS);
-    }
+        CostlyRead(long xid, Request.Read read, long bytes, AimedRead aimed, Slot slot) {
+            this.xid = xid;
+            this.read = read;
+            this.bytes = bytes;
+            this.aimed = aimed;
+            this.slot = slot;
+            this.responseBytes = backpressure.responseBytes(read.query(), 0);
+        }
 
-    private void computed(long xid, Request.Read read, long bytes, Slot slot, ServerResponse reply) {
-        state.locked(() -> {
-            if (!connection.isReleased()) {
-                share.release(bytes);
-                if (reply.isRejected()) {
-                    watches.unregisterFor(read);
+        void submit() {
+            reads.costly().submit(new CostlyReads.Requester(connection.owner(), this::mayRun, this::computed), aimed);
+        }
+
+        void submitLater() {
+            Runnable again = () -> state.locked(() -> {
+                if (connection.isReleased() || !connection.outbox().isWanted(slot)) {
+                    return;
                 }
+                if (admit(bytes, aimed) == null) {
+                    submit();
+                } else {
+                    submitLater();
+                }
+            });
+            scheduler.schedule(again, CHECK_MS);
+        }
+
+        /**
+         * Called on a costly read thread when the read is next. Many reads can be admitted before the first of them
+         * takes any memory, so the read is deferred if its response would not fit now.
+         */
+        private boolean mayRun() {
+            if (!connection.outbox().isWanted(slot)) {
+                return false;
             }
-        });
-        connection.outbox().fill(slot, new OutboundFrame.ResponseFrame(xid, reply));
+            if (!connection.outbox().shouldWait(slot, responseBytes) || deferrals++ >= DEFERRALS_MAX) {
+                return true;
+            }
+            scheduler.schedule(this::submit, CHECK_MS);
+            return false;
+        }
+
+        private void computed(ServerResponse reply) {
+            state.locked(() -> {
+                if (!connection.isReleased()) {
+                    share.release(bytes);
+                    if (reply.isRejected()) {
+                        watches.unregisterFor(read);
+                    }
+                }
+            });
+            connection.outbox().fill(slot, new OutboundFrame.ResponseFrame(xid, reply));
+        }
     }
 }

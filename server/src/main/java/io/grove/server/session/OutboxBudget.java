@@ -1,5 +1,6 @@
 package io.grove.server.session;
 
+import io.grove.server.time.Scheduler;
 import io.grove.server.time.Ticker;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,6 +28,7 @@ public final class OutboxBudget {
 
     private final long bytesMax;
     private final Ticker ticker;
+    private final Scheduler scheduler;
     private final Backlogs backlogs = new Backlogs();
     private final AtomicLong total = new AtomicLong();
     /** The part of the total that is neither shared nor in a blocked outbox. */
@@ -41,9 +43,10 @@ public final class OutboxBudget {
     private record Candidate(SessionOutbox outbox, boolean isStalled, long bytes) {}
 
     /** Creates a budget with this limit in bytes. */
-    public OutboxBudget(long bytesMax, Ticker ticker) {
+    public OutboxBudget(long bytesMax, Ticker ticker, Scheduler scheduler) {
         this.bytesMax = bytesMax;
         this.ticker = ticker;
+        this.scheduler = scheduler;
     }
 
     /** Makes reads also wait for the buffers into which the outboxes are drained. */
@@ -54,6 +57,14 @@ public final class OutboxBudget {
     /** The outboxes that events have filled faster than they were sent. */
     public Backlogs backlogs() {
         return backlogs;
+    }
+
+    SendBuffers network() {
+        return network;
+    }
+
+    Scheduler scheduler() {
+        return scheduler;
     }
 
     long nanos() {
@@ -109,11 +120,12 @@ public final class OutboxBudget {
 
     /**
      * Whether a response of this size should be computed now. Blocked outboxes do not count, because they give way.
-     * Must not be called under an outbox's lock.
+     *
+     * @param isSlow see {@link SendBuffers#makeRoom}
      */
-    boolean hasRoomFor(long bytes) {
+    boolean hasRoomFor(long bytes, boolean isSlow) {
         long ahead = sendable.get();
-        return ahead + Math.min(bytes, bytesMax / 4) <= bytesMax / 2 && network.makeRoom(ahead + bytes);
+        return ahead + Math.min(bytes, bytesMax / 4) <= bytesMax / 2 && network.makeRoom(ahead + bytes, isSlow);
     }
 
     /**

@@ -10,7 +10,7 @@ public interface SendBuffers {
         }
 
         @Override
-        public boolean makeRoom(long bytes) {
+        public boolean makeRoom(long bytes, boolean isSlow) {
             return true;
         }
     };
@@ -18,6 +18,10 @@ public interface SendBuffers {
     /** Whether so much is buffered that a large response may not fit. Takes no lock. */
     boolean isCrowded();
 
-    /** Whether this much more fits easily, if necessary after disconnecting clients that have stopped reading. */
-    boolean makeRoom(long bytes);
+    /**
+     * Whether this much more fits easily, if necessary after disconnecting clients that have stopped reading.
+     *
+     * @param isSlow whether it is for a client that is known to read slowly. Such clients leave room for the others
+     */
+    boolean makeRoom(long bytes, boolean isSlow);
 }

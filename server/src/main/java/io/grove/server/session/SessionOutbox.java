@@ -5,7 +5,6 @@ import io.grove.server.request.Reply;
 import io.grove.server.watch.EventBatch;
 import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * gaps, reattaches, resends its pending writes, and resumes its watches from the last zxid that it has seen. Frames are
  * never dropped from the middle.
  *
- * <p>Thread-safe; only the locks of the budget are taken under its lock. The endpoint drains the outbox: the stream's
+ * <p>Thread-safe; only the locks of the budget and the send buffers are taken under its lock. The endpoint drains the outbox: the stream's
  * executor runs {@code drain} when there is something to send, which polls until null is returned or the
  * {@linkplain #transportFull transport is full}; when the transport is ready again, the endpoint restarts the drain
  * itself. The endpoint ensures that only one drain runs at a time.
@@ -53,14 +52,15 @@ public final class SessionOutbox {
     /** A stream may always queue this much, however much is queued for others. */
     private static final long SMALL_BYTES = 16 << 10;
 
-    /** A backlog slows writers for at most this long. A client that has not caught up by then is too slow. */
-    private static final long CATCH_UP_MS = 10_000;
+    /** How often a large frame asks again for room in the send buffers. */
+    private static final long ROOM_RETRY_MS = 20;
 
     /** A queue that has held this many frames is replaced when it is empty, because it never shrinks. */
     private static final int LARGE_QUEUE = 256;
 
     private final OutboxLimits limits;
     private final OutboxBudget budget;
+    private final OutboxAccount account;
     private final Executor executor;
     private final Runnable drain;
     private final ResponseEncoder encoder;
@@ -72,8 +72,6 @@ public final class SessionOutbox {
     private boolean isQueueLarge;
     /** The size of the waiting frames as messages. */
     private long bytes;
-    /** The memory that belongs to this outbox alone. */
-    private long ownBytes;
     /** The last polled entry: the transport holds it until it polls the next one. */
     private @Nullable Object taken;
 
@@ -85,15 +83,9 @@ public final class SessionOutbox {
     /** The number of heartbeat responses to send ahead of the first unfilled position. */
     private int marksAhead;
 
-    /** Since when the transport has been full; null while it is not. */
-    private @Nullable Long blockedNanos;
-    /** When events first made a backlog since the outbox was last empty; null if they have not. */
-    private @Nullable Long behindNanos;
-
-    private boolean isEvictable;
-    private boolean isDrainAwaited;
     private boolean isEnded;
     private boolean isWoken;
+    private boolean isRetryScheduled;
     private volatile @Nullable Runnable onProgress;
 
     /** The position of one frame, which may still be missing. Guarded by its outbox. */
@@ -115,6 +107,7 @@ public final class SessionOutbox {
             OutboxLimits limits, OutboxBudget budget, Executor executor, Runnable drain, ResponseEncoder encoder) {
         this.limits = limits;
         this.budget = budget;
+        this.account = new OutboxAccount(budget, this);
         this.executor = executor;
         this.drain = drain;
         this.encoder = encoder;
@@ -234,7 +227,7 @@ public final class SessionOutbox {
                 slot.frame = frame;
                 slot.bytes = size;
                 bytes += size;
-                charge(size, 0);
+                account.charge(size, 0);
                 wake = needsWaking();
             } else {
                 wake = overflow(size);
@@ -278,7 +271,7 @@ public final class SessionOutbox {
     private void addLast(Slot slot, long size) {
         slot.bytes = size;
         enqueue(slot);
-        charge(size, 0);
+        account.charge(size, 0);
     }
 
     private boolean add(EventBatch batch) {
@@ -290,29 +283,11 @@ public final class SessionOutbox {
                 || entries.size() >= limits.framesMax() / 4
                 || (bytes > SMALL_BYTES && budget.isHalfFull());
         enqueue(batch);
-        charge(REFERENCE_BYTES, batch.retain());
+        account.charge(REFERENCE_BYTES, batch.retain());
         if (isBehind) {
-            reportBacklog(size);
+            account.backlogGrown(size, hasNext());
         }
         return needsWaking();
-    }
-
-    /** Slows the writes that feed this outbox, unless its client has stopped reading or cannot catch up. */
-    private void reportBacklog(long size) {
-        if (behindNanos == null) {
-            behindNanos = budget.nanos();
-        }
-        if (!isStalled() && ageMs(behindNanos) < CATCH_UP_MS) {
-            budget.backlogs().grown(size);
-        }
-        if (blockedNanos == null && !isDrainAwaited && hasNext()) {
-            isDrainAwaited = true;
-            budget.backlogs().awaitsDrain(this);
-        }
-    }
-
-    private long ageMs(long sinceNanos) {
-        return TimeUnit.NANOSECONDS.toMillis(budget.nanos() - sinceNanos);
     }
 
     private void enqueue(Object entry) {
@@ -332,27 +307,12 @@ public final class SessionOutbox {
         return entry instanceof Slot slot ? slot.frame : null;
     }
 
-    /** Records more memory in use, or less if the amounts are negative. */
-    private void charge(long own, long shared) {
-        ownBytes += own;
-        budget.add(own + shared, blockedNanos == null ? own : 0);
-        updateEvictable();
-    }
-
-    private void updateEvictable() {
-        boolean isNowEvictable = blockedNanos != null && ownBytes > 0;
-        if (isNowEvictable != isEvictable) {
-            isEvictable = isNowEvictable;
-            budget.setEvictable(this, isNowEvictable);
-        }
-    }
-
     private void release(@Nullable Object entry) {
         if (entry instanceof EventBatch batch) {
-            charge(-REFERENCE_BYTES, -batch.release());
+            account.charge(-REFERENCE_BYTES, -batch.release());
         } else if (entry instanceof Slot slot) {
             slot.isDropped = true;
-            charge(-slot.bytes, 0);
+            account.charge(-slot.bytes, 0);
         }
     }
 
@@ -361,7 +321,7 @@ public final class SessionOutbox {
      * only frames that cannot wait, such as a flood of rejections, can exhaust it.
      */
     private boolean fits(long size) {
-        return bytes + size <= limits.bytesMax() && (ownBytes <= SMALL_BYTES || !budget.isExhausted());
+        return bytes + size <= limits.bytesMax() && (account.ownBytes() <= SMALL_BYTES || !budget.isExhausted());
     }
 
     /** Whether the outboxes of all clients hold so much that a small backlog may be too large. Needs no lock. */
@@ -373,22 +333,28 @@ public final class SessionOutbox {
      * Whether responses of this total size should wait. While the budget is crowded, a stream gets a large response
      * only when its client has taken the previous one, so a client that does not read holds requests and not responses.
      */
-    public boolean shouldWait(long size) {
-        synchronized (this) {
-            if (isEnded) {
-                return false;
-            }
-            if (bytes >= backlogBytes() || awaited >= BACKLOG_AWAITED) {
-                return true;
-            }
-            if (bytes + size <= SMALL_BYTES || !isCrowded()) {
-                return false;
-            }
-            if (bytes > SMALL_BYTES || awaited > 0 || blockedNanos != null) {
-                return true;
-            }
+    public synchronized boolean shouldWait(long size) {
+        if (isEnded) {
+            return false;
         }
-        return !budget.hasRoomFor(size);
+        if (bytes >= backlogBytes() || awaited >= BACKLOG_AWAITED) {
+            return true;
+        }
+        if (bytes + size <= SMALL_BYTES || !isCrowded()) {
+            return false;
+        }
+        return bytes > SMALL_BYTES || awaited > 0 || !canSend(size);
+    }
+
+    /** Like {@link #shouldWait(long)}, for the response of a reserved position. */
+    public synchronized boolean shouldWait(Slot slot, long size) {
+        return size > SMALL_BYTES && isCrowded() && (entries.peekFirst() != slot || !canSend(size));
+    }
+
+    /** Whether a large response would be sent at once, if nothing were queued before it. */
+    private boolean canSend(long size) {
+        boolean isSendingLarge = taken != null && messageBytes(taken) > SMALL_BYTES;
+        return !isSendingLarge && !account.isBlocked() && budget.hasRoomFor(size, account.isSlow());
     }
 
     /** Whether an optional frame of this size, which cannot wait, would leave space for the frames that are needed. */
@@ -397,7 +363,7 @@ public final class SessionOutbox {
                 && (size <= SMALL_BYTES || budget.hasSpaceFor(size));
     }
 
-    /** The queued size at which responses {@linkplain #shouldWait should wait}. */
+    /** The queued size at which responses {@linkplain #shouldWait(long) should wait}. */
     public long backlogBytes() {
         return Math.min(BACKLOG_BYTES, limits.bytesMax() / 4);
     }
@@ -446,7 +412,7 @@ public final class SessionOutbox {
      */
     public boolean evict(String reason) {
         synchronized (this) {
-            if (blockedNanos == null) {
+            if (!account.isBlocked()) {
                 return false;
             }
             drop(reason);
@@ -473,24 +439,18 @@ public final class SessionOutbox {
         return first != null && (!(first instanceof Slot slot) || slot.frame != null || marksAhead > 0);
     }
 
-    /** The next frame to send, or null when there is none; {@code drain} then runs again when one is added. */
+    /**
+     * The next frame to send, or null when there is none; {@code drain} then runs again when one is added. A large
+     * frame is withheld while the send buffers have no room for it.
+     */
     public synchronized @Nullable OutboundFrame poll() {
         releaseTaken();
-        if (blockedNanos != null) {
-            unblock();
-            progressed();
-        }
-        OutboundFrame frame = frameOf(entries.peekFirst());
-        if (frame != null) {
-            taken = entries.removeFirst();
-            bytes -= messageBytes(taken);
-            if (frame.isLast()) {
-                releaseTaken();
-                drained();
-            }
-            sentZxid = Math.max(sentZxid, FrameFacts.orderZxid(frame));
-            progressed();
-            return frame;
+        account.unblock();
+        progressed();
+        Object first = entries.peekFirst();
+        OutboundFrame frame = frameOf(first);
+        if (first != null && frame != null) {
+            return mayBeSent(messageBytes(first)) ? take(first, frame) : withhold();
         }
         if (marksAhead > 0) {
             marksAhead--;
@@ -501,15 +461,42 @@ public final class SessionOutbox {
         return null;
     }
 
-    /** The endpoint has sent all that it can send for now. */
-    private void drained() {
-        if (isDrainAwaited) {
-            isDrainAwaited = false;
-            budget.backlogs().drained(this);
+    private boolean mayBeSent(long size) {
+        return size <= SMALL_BYTES || budget.network().makeRoom(size, false);
+    }
+
+    private OutboundFrame take(Object first, OutboundFrame frame) {
+        taken = entries.removeFirst();
+        bytes -= messageBytes(first);
+        if (frame.isLast()) {
+            releaseTaken();
+            drained();
         }
-        if (entries.isEmpty()) {
-            behindNanos = null;
-            entries = isQueueLarge ? new ArrayDeque<>() : entries;
+        sentZxid = Math.max(sentZxid, FrameFacts.orderZxid(frame));
+        return frame;
+    }
+
+    private @Nullable OutboundFrame withhold() {
+        drained();
+        account.block();
+        if (!isRetryScheduled) {
+            isRetryScheduled = true;
+            budget.scheduler().schedule(this::retry, ROOM_RETRY_MS);
+        }
+        return null;
+    }
+
+    private void retry() {
+        synchronized (this) {
+            isRetryScheduled = false;
+        }
+        executor.execute(drain);
+    }
+
+    private void drained() {
+        account.drained(entries.isEmpty());
+        if (isQueueLarge && entries.isEmpty()) {
+            entries = new ArrayDeque<>();
             isQueueLarge = false;
         }
     }
@@ -518,32 +505,21 @@ public final class SessionOutbox {
     public void transportFull() {
         synchronized (this) {
             drained();
-            if (blockedNanos != null || (isEnded && entries.size() <= 1)) {
-                return;
+            if (!isEnded || entries.size() > 1) {
+                account.block();
             }
-            blockedNanos = budget.nanos();
-            budget.add(0, -ownBytes);
-            updateEvictable();
         }
         budget.enforce();
     }
 
     /** The client has taken a part of the last polled frame, so it has not stopped reading. */
     public synchronized void transportProgressed() {
-        if (blockedNanos != null) {
-            unblock();
-        }
-    }
-
-    private void unblock() {
-        blockedNanos = null;
-        budget.add(0, ownBytes);
-        updateEvictable();
+        account.unblock();
     }
 
     /** Whether the client has stopped reading. */
     public synchronized boolean isStalled() {
-        return blockedNanos != null && ageMs(blockedNanos) >= STALL_MS;
+        return account.isStalled();
     }
 
     /** Stops counting the last polled frame, because the transport has sent it or counts it itself. */
@@ -557,7 +533,7 @@ public final class SessionOutbox {
         entries.forEach(this::release);
         entries.clear();
         releaseTaken();
-        transportProgressed();
+        account.unblock();
         drained();
         awaited = 0;
         marksAhead = 0;

@@ -93,15 +93,37 @@ class BufferBudgetTest {
         for (int i = 0; i < 24; i++) {
             transferring("frozen", MB);
         }
-        assertThat(pool.makeRoom(2 * MB)).isFalse();
+        assertThat(pool.makeRoom(2 * MB, false)).isFalse();
         time.advance(2 * TIMEOUT_MS);
         assertThat(open("small").take(MB)).isTrue();
         assertThat(open("too large").take(20 * MB)).isFalse();
         assertThat(disconnected).isEmpty();
 
-        assertThat(pool.makeRoom(2 * MB)).isTrue();
+        assertThat(pool.makeRoom(2 * MB, false)).isTrue();
 
         assertThat(disconnected).hasSize(3);
+    }
+
+    @Test
+    void manyFrozenClientsThatHoldLittleGiveWayToo() {
+        for (int i = 0; i < 500; i++) {
+            transferring("frozen", 60_000);
+        }
+        time.advance(SessionOutbox.STALL_MS);
+
+        assertThat(pool.makeRoom(MB, false)).isTrue();
+    }
+
+    @Test
+    void aClientWhoseSocketStillSendsIsSlowAndNotStalled() {
+        BufferBudget.Holder slow = pool.open(rejection -> disconnected.add("slow"), time::nowMs, () -> 30);
+        slow.force(16 * MB);
+        slow.awaitClient();
+        time.advance(2 * SessionOutbox.STALL_MS);
+
+        assertThat(pool.makeRoom(MB, true)).as("another slow client").isFalse();
+        assertThat(pool.makeRoom(MB, false)).isTrue();
+        assertThat(disconnected).isEmpty();
     }
 
     private BufferBudget.Holder transferring(String name, long bytes) {

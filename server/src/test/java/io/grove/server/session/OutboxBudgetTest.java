@@ -3,6 +3,8 @@ package io.grove.server.session;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.grove.server.endpoint.BufferBudget;
+import io.grove.server.request.Overload;
 import io.grove.server.request.Reply;
 import io.grove.server.request.ServerResponse;
 import io.grove.server.sim.SimTime;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,7 +28,7 @@ class OutboxBudgetTest {
     private static final long FOREVER_MS = TimeUnit.HOURS.toMillis(1);
 
     private final SimTime time = new SimTime();
-    private final OutboxBudget budget = new OutboxBudget(LIMIT, time);
+    private final OutboxBudget budget = new OutboxBudget(LIMIT, time, time);
 
     @Test
     void aStalledOutboxEndsBeforeALargerOneWhoseClientReads() {
@@ -63,6 +66,37 @@ class OutboxBudgetTest {
 
         assertThat(flooding.isEnded()).isTrue();
         assertThat(writer.isEnded()).isFalse();
+    }
+
+    @Test
+    void theNextLargeReadWaitsUntilTheTransportHasSentThePreviousResponse() {
+        outboxWith(200_000);
+        SessionOutbox outbox = outboxWith(100_000);
+
+        outbox.poll();
+        assertThat(outbox.shouldWait(100_000)).isTrue();
+
+        outbox.poll();
+        assertThat(outbox.shouldWait(100_000)).isFalse();
+    }
+
+    @Test
+    void aLargeEventWaitsForRoomInTheSendBuffers() {
+        BufferBudget network = new BufferBudget(Overload.OUTBOX, LIMIT, FOREVER_MS, time);
+        BufferBudget.Holder other = network.open(rejection -> {});
+        other.force(LIMIT * 3 / 4);
+        budget.follow(network);
+        AtomicInteger drains = new AtomicInteger();
+        SessionOutbox outbox = new SessionOutbox(new OutboxLimits(100, LIMIT), budget, time, drains::incrementAndGet);
+        EventBatch.deliver(1, Map.of(new Sink(outbox), event(new ZnodePath("/" + "x".repeat(50_000)), 1)));
+        time.advance(1);
+        assertThat(outbox.poll()).isNull();
+
+        other.close();
+        time.advance(100);
+
+        assertThat(drains).hasValue(2);
+        assertThat(outbox.poll()).isInstanceOf(OutboundFrame.Events.class);
     }
 
     @Test

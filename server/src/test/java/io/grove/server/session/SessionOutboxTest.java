@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class SessionOutboxTest {
     private final SimTime time = new SimTime();
     private int drains;
-    private final OutboxBudget budget = new OutboxBudget(20_000, time);
+    private final OutboxBudget budget = new OutboxBudget(20_000, time, time);
     private final SessionOutbox outbox = new SessionOutbox(new OutboxLimits(3, 10_000), budget, time, () -> drains++);
 
     @Test

@@ -70,7 +70,10 @@ class SessionRegistryTest {
     private SessionConnection attached(long epoch) {
         assertThat(state.sessions().find(CLIENT).attachEpoch()).isEqualTo(epoch);
         SessionOutbox outbox = new SessionOutbox(
-                new OutboxLimits(10, 10_000), new OutboxBudget(100_000, new SimTime()), Runnable::run, () -> {});
+                new OutboxLimits(10, 10_000),
+                new OutboxBudget(100_000, new SimTime(), new SimTime()),
+                Runnable::run,
+                () -> {});
         SessionConnection connection = new SessionConnection(
                 new Result.SessionAttached(CLIENT, epoch, 10_000, 0),
                 state::zxid,

@@ -132,13 +132,13 @@ final class SessionDrain {
         if (isEnded || call.isReady()) {
             return;
         }
-        source.outbox().releaseTaken(); // LimitedCall now accounts for the unsent message.
         if (hasSent) {
             // gRPC writes to the socket in a later task of this thread. Only after that task does a call that is not
             // ready wait for its client.
             drainAgain.run();
         } else {
             source.outbox().transportFull();
+            source.outbox().releaseTaken(); // LimitedCall now accounts for the unsent message.
         }
     }
 

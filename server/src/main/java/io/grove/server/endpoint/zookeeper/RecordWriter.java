@@ -7,6 +7,7 @@ import io.grpc.netty.shaded.io.netty.buffer.ByteBufUtil;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelFutureListener;
+import io.grpc.netty.shaded.io.netty.channel.ChannelOutboundBuffer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.SocketAddress;
@@ -30,6 +31,7 @@ final class RecordWriter {
     private final Channel channel;
     private final Traffic traffic;
     private final BufferBudget.Holder memory;
+    private long unflushedBytes;
     private boolean isClosed;
 
     RecordWriter(Channel channel, Traffic traffic, BufferBudget.Holder memory) {
@@ -49,8 +51,15 @@ final class RecordWriter {
         return channel.isWritable();
     }
 
+    /** Sends what was written. If the socket does not take it all, it counts against the budget until it is sent. */
     void flush() {
+        long bytes = unflushedBytes;
+        unflushedBytes = 0;
         channel.flush();
+        ChannelOutboundBuffer unsent = channel.unsafe().outboundBuffer();
+        if (bytes > 0 && unsent != null && !unsent.isEmpty() && memory.force(bytes)) {
+            Future<?> unused = channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(sent -> memory.release(bytes));
+        }
     }
 
     /** Writes a header without a body. */
@@ -89,26 +98,14 @@ final class RecordWriter {
         return frame;
     }
 
-    /**
-     * Writes an encoded frame. A large frame counts against the budget until it is sent; only a few small frames are
-     * ever queued.
-     */
+    /** Writes an encoded frame. */
     void write(ByteBuf frame) {
         write(frame, 1);
     }
 
     private void write(ByteBuf frame, int count) {
-        int size = frame.readableBytes();
-        if (size <= BufferBudget.SMALL_BYTES) {
-            Future<?> unused = channel.write(frame, channel.voidPromise());
-        } else if (memory.force(size)) {
-            Future<?> unused = channel.write(frame).addListener(sent -> memory.release(size));
-        } else {
-            frame.release();
-            // Close immediately, so that no later response is mistaken for this one.
-            closeNow();
-            return;
-        }
+        unflushedBytes += frame.readableBytes();
+        Future<?> unused = channel.write(frame, channel.voidPromise());
         traffic.framesSent(count);
     }
 

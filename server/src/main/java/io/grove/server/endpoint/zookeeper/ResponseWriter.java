@@ -37,7 +37,7 @@ final class ResponseWriter {
     private static final int PING_XID = -2;
     private static final int EVENT_HEADER_BYTES = 32;
 
-    /** The size of a batch of watch events. It is below the size at which a buffer counts against the memory budget. */
+    /** The size of a batch of watch events. */
     private static final int EVENT_BATCH_BYTES = 4 << 10;
 
     private final SessionStream stream;
@@ -107,12 +107,12 @@ final class ResponseWriter {
             }
             send(frame);
         }
-        if (!writer.isReady() && !events.hasNext()) {
-            stream.outbox().releaseTaken(); // RecordWriter now accounts for the large unsent frames.
-        }
         writer.flush();
         if (!writer.isReady()) {
             stream.outbox().transportFull();
+            if (!events.hasNext()) {
+                stream.outbox().releaseTaken(); // RecordWriter now accounts for the unsent frames.
+            }
         }
     }
 

@@ -60,6 +60,7 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
     private final SessionStream stream;
     private final StreamTimes times;
     private final RequestIntake requests;
+    private final RecordWriter writer;
     private final ResponseWriter responses;
     private final Traffic traffic;
     private final ReadOnlyService readOnly;
@@ -86,8 +87,7 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
         drain = new SerialDrain(EventLoops.fairExecutorOf(channel.eventLoop()), this::drain);
         stream = services.core().pipeline().connectUnnumbered(caller, Runnable::run, drain::request, this::encode);
         drain.follow(services.core()::state, stream.outbox());
-        RecordWriter writer =
-                new RecordWriter(channel, traffic, endpoint.buffers().responsesOf(channel));
+        writer = new RecordWriter(channel, traffic, endpoint.buffers().responsesOf(channel));
         SaslExchange sasl = new SaslExchange(endpoint, writer, this::afterDecoding);
         requests = new RequestIntake(stream, endpoint, times, writer, sasl, this::afterDecoding);
         responses = new ResponseWriter(stream, requests, times, traffic, writer, services.ticker());
@@ -184,7 +184,7 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
         isHeldBack = !canRead() || frames.isWaitingForMemory();
         int aheadBytes = isAwaitingSession() ? EARLY_BYTES_MAX : frames.isWaitingForMemory() ? 0 : READ_AHEAD_BYTES;
         channel.config().setAutoRead(!isHeldBack || frames.size() < aheadBytes);
-        channel.flush();
+        writer.flush();
     }
 
     private void releaseFrames() {
