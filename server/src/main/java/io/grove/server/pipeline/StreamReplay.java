@@ -108,7 +108,9 @@ final class StreamReplay {
         offer(current, job.events);
     }
 
-    /** The computation of one replay. What it may read is decided at once, which bounds the work of a reconnect storm. */
+    /**
+     * The computation of one replay. What it may read is decided at once, which bounds the work of a reconnect storm.
+     */
     private final class Job {
         private final MachineState current;
         private final CatchUp catchUp;

@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
  * gaps, reattaches, resends its pending writes, and resumes its watches from the last zxid that it has seen. Frames are
  * never dropped from the middle.
  *
- * <p>Thread-safe; only the locks of the budget and the send buffers are taken under its lock. The endpoint drains the outbox: the stream's
- * executor runs {@code drain} when there is something to send, which polls until null is returned or the
- * {@linkplain #transportFull transport is full}; when the transport is ready again, the endpoint restarts the drain
- * itself. The endpoint ensures that only one drain runs at a time.
+ * <p>Thread-safe; only the locks of the budget and the send buffers are taken under its lock. The endpoint drains the
+ * outbox: the stream's executor runs {@code drain} when there is something to send, which polls until null is returned
+ * or the {@linkplain #transportFull transport is full}; when the transport is ready again, the endpoint restarts the
+ * drain itself. The endpoint ensures that only one drain runs at a time.
  */
 public final class SessionOutbox {
     /** A client that has taken nothing for this long has stopped reading. */
