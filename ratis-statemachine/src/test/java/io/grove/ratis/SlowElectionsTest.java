@@ -88,6 +88,29 @@ class SlowElectionsTest {
         assertThat(group.term()).isEqualTo(term + 1);
     }
 
+    /** The rival's rejection comes at once, but a new election would need the same two slow voters. */
+    @Test
+    void aRivalDoesNotEndTheWaitForVotersThatEveryMajorityNeeds() throws Exception {
+        start(5);
+        String candidate = group.idOf(followers.get(0));
+        String rival = group.idOf(followers.get(1));
+        List<TestMember> slow = followers.subList(2, 4);
+        for (TestMember voter : slow) {
+            files.get(voter).slow(SLOW_MS);
+            links.stall(Traffic.requests(rival, group.idOf(voter)));
+        }
+        List<Traffic> between = List.of(Traffic.requests(candidate, rival), Traffic.requests(rival, candidate));
+        between.forEach(links::stall);
+        long term = group.term();
+        group.kill(group.idOf(leader));
+        group.nominate(rival);
+        group.nominate(candidate);
+
+        between.forEach(links::resume);
+
+        assertThat(awaitLeaderAmong(followers).node.status().term()).isEqualTo(term + 1);
+    }
+
     @Test
     void distantVotersElectALeader() throws Exception {
         start(3);

@@ -4,6 +4,7 @@ import io.grove.ratis.transport.connection.SpareLinks;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.BooleanSupplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -111,11 +112,12 @@ final class GuardedServer
             RaftServer.Division division, RaftRpcRequestProto head, long term, CheckedSupplier<T, IOException> handler)
             throws IOException {
         voter.leaderHeard(division, term);
-        if (term < division.getInfo().getCurrentTerm()) {
+        BooleanSupplier isOutdated = () -> term < division.getInfo().getCurrentTerm();
+        if (isOutdated.getAsBoolean()) {
             terms.syncTerm(division);
             return handler.get();
         }
-        return terms.change(division, () -> {
+        return terms.change(division, isOutdated, () -> {
             if (term > division.getInfo().getCurrentTerm()) {
                 RoleChange.follow(division, head, term);
             }
@@ -255,9 +257,13 @@ final class GuardedServer
             throws IOException {
         RaftServer.Division division = division(request.getServerRequest());
         // A leader repeats this request, which must not end the candidacy that it has started.
-        return division.getInfo().isCandidate()
-                ? StartLeaderElectionReplyProto.getDefaultInstance()
-                : terms.change(division, () -> server.startLeaderElection(request));
+        BooleanSupplier isCandidate = () -> division.getInfo().isCandidate();
+        return terms.change(
+                division,
+                isCandidate,
+                () -> isCandidate.getAsBoolean()
+                        ? StartLeaderElectionReplyProto.getDefaultInstance()
+                        : server.startLeaderElection(request));
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.util.function.CheckedSupplier;
@@ -46,11 +47,21 @@ final class TermGuard {
         this.candidacyEnded = candidacyEnded;
     }
 
-    /** Handles a request that may change the term or the vote, while no election thread can write them. */
-    <T> T change(RaftServer.Division division, CheckedSupplier<T, IOException> handler) throws IOException {
+    /**
+     * Handles a request that may change the term or the vote, while no election thread can write them.
+     *
+     * @param isOutdated whether the request can no longer change them. It is evaluated under the division's lock, since
+     *     a candidacy in a later term may have begun while the request waited for that lock, and must then continue
+     */
+    <T> T change(RaftServer.Division division, BooleanSupplier isOutdated, CheckedSupplier<T, IOException> handler)
+            throws IOException {
         changes.incrementAndGet();
         try {
-            endCandidacy(division).join();
+            CompletableFuture<?> threads;
+            synchronized (division) {
+                threads = isOutdated.getAsBoolean() ? electionThreads : endCandidacy(division);
+            }
+            threads.join();
             return handler.get();
         } finally {
             changes.decrementAndGet();

@@ -2,17 +2,15 @@ package io.grove.ratis.transport;
 
 import io.grove.ratis.transport.connection.SpareLinks;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.util.Timestamp;
@@ -24,26 +22,21 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>That wait could be endless if a voter's disk has stalled, although the other voters are a majority. So a request
  * that has failed is repeated meanwhile. And a round becomes <i>contested</i> when a voter rejects this member, because
- * only a new round can win that vote. It is then abandoned after a short time, which doubles with each abandoned
- * election.
+ * only a new round can win that vote. An election is contested only once a quorum has replied: until then, a new round
+ * would need the same missing voters. A contested round is abandoned after a short time, which doubles with each
+ * abandoned election.
  *
  * <p>Thread-safe; its lock is a leaf lock. Ratis sends each request on a thread of its own.
  */
 final class VoteRounds {
-    /** A voter syncs twice, and may have to finish another sync first. */
-    private static final int VOTER_SYNCS = 3;
-
-    /** One sync may have included a long stall, so its estimate is limited to this many election timeouts. */
-    private static final int SYNC_TIMEOUTS_MAX = 4;
+    /** A candidacy may have included a long stall, so the wait that follows from it has at most this many timeouts. */
+    private static final int WAIT_TIMEOUTS_MAX = 12;
 
     private static final int DOUBLINGS_MAX = 8;
 
     private final long electionTimeoutMs;
     private @Nullable Round current;
     private int doublings;
-
-    /** The slowest reply of the last pre-vote, which needs no disk. */
-    private long roundTripMs;
 
     /** Exchanges a request and its reply. An interrupt must end the wait. */
     interface Exchange {
@@ -55,27 +48,45 @@ final class VoteRounds {
     private static final class Round {
         final RequestVoteRequestProto request;
 
-        /** Completes with the milliseconds that it took to sync this member's own vote. */
-        final CompletableFuture<Long> ownVote = new CompletableFuture<>();
+        /** When the candidacy began. For an election, that is the start of its pre-vote, if it had one. */
+        final Timestamp begun;
 
-        /** The number of voters that Ratis asks. */
-        final int size;
+        /** Completes when this member's own vote is synced. */
+        final CompletableFuture<?> ownVote;
+
+        final RaftConfiguration members;
 
         final Set<RaftPeerId> asked = new HashSet<>();
         final Set<Thread> waiting = new HashSet<>();
 
-        /** When each unanswered request was sent on an open connection. */
-        final Map<RaftPeerId, Timestamp> inFlight = new HashMap<>();
+        /** The voters whose request was sent on an open connection, and is unanswered. */
+        final Set<RaftPeerId> inFlight = new HashSet<>();
+
+        /** The voters that have granted or rejected the request. */
+        final Set<RaftPeerId> replied = new HashSet<>();
 
         /** The voters that have replied, or whose request has failed at least once. */
         final Set<RaftPeerId> settled = new HashSet<>();
 
+        boolean isRejected;
         boolean isContested;
         boolean isAbandoned;
 
-        Round(RequestVoteRequestProto request, int size) {
+        Round(
+                RequestVoteRequestProto request,
+                RaftConfiguration members,
+                Timestamp begun,
+                CompletableFuture<?> ownVote) {
             this.request = request;
-            this.size = size;
+            this.members = members;
+            this.begun = begun;
+            this.ownVote = ownVote;
+        }
+
+        boolean isPreVoteOf(RequestVoteRequestProto election) {
+            return request.getPreVote()
+                    && !election.getPreVote()
+                    && election.getCandidateTerm() == request.getCandidateTerm() + 1;
         }
 
         /** Pre-votes are repeated in the same term, so only a second request to a voter shows a new round. */
@@ -87,7 +98,13 @@ final class VoteRounds {
 
         /** Whether a voter has neither replied nor failed yet. */
         boolean isOpen() {
-            return !isAbandoned && settled.size() < size;
+            return !isAbandoned && settled.size() < Quorum.voters(members).size() - 1;
+        }
+
+        /** Whether the candidate and the voters that have replied could elect a leader without the others. */
+        boolean hasQuorumReplied() {
+            RaftPeerId candidate = RaftPeerId.valueOf(request.getServerRequest().getRequestorId());
+            return Quorum.exists(members, peer -> peer.getId().equals(candidate) || replied.contains(peer.getId()));
         }
     }
 
@@ -104,8 +121,7 @@ final class VoteRounds {
             throws IOException {
         RaftPeerId voter = RaftPeerId.valueOf(request.getServerRequest().getReplyId());
         CompletableFuture<?> earlier = terms.earlierElections();
-        int size = Quorum.voters(division.getRaftConf()).size() - 1;
-        Round round = enter(request, voter, size, () -> syncOwnVote(division, terms));
+        Round round = enter(request, voter, division.getRaftConf(), () -> syncOwnVote(division, terms));
         RequestVoteReplyProto reply = null;
         try {
             if (request.getPreVote()) {
@@ -161,16 +177,14 @@ final class VoteRounds {
     }
 
     private synchronized Round enter(
-            RequestVoteRequestProto request, RaftPeerId voter, int size, Supplier<Long> syncOwnVote) {
+            RequestVoteRequestProto request, RaftPeerId voter, RaftConfiguration members, Runnable syncOwnVote) {
         Round round = current;
         if (round == null || !round.includes(request, voter)) {
-            round = new Round(request, size);
-            if (request.getPreVote()) {
-                roundTripMs = 0;
-                round.ownVote.complete(0L);
-            } else {
-                round.ownVote.completeAsync(syncOwnVote, SpareLinks::onNewThread);
-            }
+            Timestamp begun = round != null && round.isPreVoteOf(request) ? round.begun : Timestamp.currentTime();
+            CompletableFuture<?> ownVote = request.getPreVote()
+                    ? CompletableFuture.completedFuture(null)
+                    : CompletableFuture.runAsync(syncOwnVote, SpareLinks::onNewThread);
+            round = new Round(request, members, begun, ownVote);
             current = round;
         }
         round.asked.add(voter);
@@ -181,14 +195,12 @@ final class VoteRounds {
         return round;
     }
 
-    private static long syncOwnVote(RaftServer.Division division, TermGuard terms) {
-        Timestamp begun = Timestamp.currentTime();
+    private static void syncOwnVote(RaftServer.Division division, TermGuard terms) {
         try {
             terms.sync(division);
         } catch (IOException e) {
             throw new CompletionException(e);
         }
-        return begun.elapsedTimeMs();
     }
 
     private static void awaitOwnVote(Round round) throws IOException {
@@ -200,21 +212,21 @@ final class VoteRounds {
     }
 
     private synchronized void sent(Round round, RaftPeerId voter) {
-        round.inFlight.put(voter, Timestamp.currentTime());
+        round.inFlight.add(voter);
     }
 
     private synchronized void leave(Round round, RaftPeerId voter, @Nullable RequestVoteReplyProto reply) {
         round.waiting.remove(Thread.currentThread());
-        Timestamp sent = round.inFlight.get(voter);
-        if (round.request.getPreVote() && reply != null && sent != null) {
-            roundTripMs = Math.max(roundTripMs, sent.elapsedTimeMs());
-        }
         settle(round, voter);
         if (round.isAbandoned) {
             // The interrupt has done its job, and must not cut short the waits that protect the term and the vote.
             boolean unused = Thread.interrupted();
-        } else if (reply != null && !reply.getServerReply().getSuccess()) {
-            contest(round);
+        } else if (reply != null) {
+            round.replied.add(voter);
+            round.isRejected |= !reply.getServerReply().getSuccess();
+            if (round.isRejected && (round.request.getPreVote() || round.hasQuorumReplied())) {
+                contest(round);
+            }
         }
     }
 
@@ -236,11 +248,11 @@ final class VoteRounds {
             return;
         }
         int shift = doublings;
-        long networkMs = electionTimeoutMs / 8 + roundTripMs;
-        // This member's own disk is the best guess at the voters' disks.
-        CompletableFuture<Void> unused = round.ownVote.thenAccept(syncMs -> {
-            long disksMs = VOTER_SYNCS * Math.min(syncMs, SYNC_TIMEOUTS_MAX * electionTimeoutMs);
-            after((networkMs + disksMs) << shift, () -> giveUp(round));
+        // This member's candidacy is the best guess at the voters' disks and distance. It has included two syncs and a
+        // round trip. A voter also syncs twice, and may have to finish a third sync first.
+        CompletableFuture<Void> unused = round.ownVote.thenRun(() -> {
+            long voterMs = Math.min(round.begun.elapsedTimeMs() * 3 / 2, WAIT_TIMEOUTS_MAX * electionTimeoutMs);
+            after((electionTimeoutMs / 8 + voterMs) << shift, () -> giveUp(round));
         });
     }
 
@@ -289,7 +301,7 @@ final class VoteRounds {
     synchronized boolean precedes(RequestVoteRequestProto rival) {
         RaftPeerId id = RaftPeerId.valueOf(rival.getServerRequest().getRequestorId());
         Round round = current;
-        if (round == null || round.isAbandoned || !round.request.getPreVote() || !round.inFlight.containsKey(id)) {
+        if (round == null || round.isAbandoned || !round.request.getPreVote() || !round.inFlight.contains(id)) {
             return false;
         }
         RequestVoteRequestProto own = round.request;

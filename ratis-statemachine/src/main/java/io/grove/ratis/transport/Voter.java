@@ -3,6 +3,7 @@ package io.grove.ratis.transport;
 import io.grove.ratis.inside.ElectionState;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -99,12 +100,13 @@ final class Voter {
     private RequestVoteReplyProto vote(
             RaftServer.Division division, Candidacy candidacy, RaftPeerId candidate, RequestVoteRequestProto request)
             throws IOException {
-        if (isBoundToFail(division, request)) {
+        BooleanSupplier isOutdated = () -> isBoundToFail(division, request);
+        if (isOutdated.getAsBoolean()) {
             return synced(division, votes.respond(division, candidacy, request));
         }
         votesInProgress.incrementAndGet();
         try {
-            return terms.change(division, () -> {
+            return terms.change(division, isOutdated, () -> {
                 RequestVoteReplyProto reply = synced(division, votes.respond(division, candidacy, request));
                 if (reply.getServerReply().getSuccess()) {
                     granted = new Granted(candidate, Timestamp.currentTime());
