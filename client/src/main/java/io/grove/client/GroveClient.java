@@ -158,6 +158,17 @@ public interface GroveClient extends GroveReader {
     SessionState state();
 
     /**
+     * Why no member serves the session, for messages: each address that was tried with its last problem, such as a
+     * refused connection, or why the client has ended. Empty while the state is CONNECTED.
+     *
+     * <p>A class that wraps a client should override this; by default it names only the state.
+     */
+    default Optional<String> connectionProblem() {
+        SessionState now = state();
+        return now == SessionState.CONNECTED ? Optional.empty() : Optional.of("the session's state is " + now);
+    }
+
+    /**
      * The remaining lease: how long the session is certain to stay alive, unless an administrator closes it. The lease
      * is the session timeout minus 2%, counted from when the client sent the last heartbeat that a leader confirmed.
      * Zero or negative if that is unknown, for example after the machine was suspended, or while a slow callback keeps

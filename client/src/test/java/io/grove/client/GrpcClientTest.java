@@ -133,7 +133,7 @@ class GrpcClientTest {
                     .isInstanceOfSatisfying(
                             GroveException.class, e -> assertThat(e.reason()).isEqualTo(Reason.REQUEST_TIMEOUT))
                     .hasMessageContainingAll(members.addresses().split(","))
-                    .hasMessageContaining("Connection refused");
+                    .hasMessageContaining("connection refused");
             assertThat(early.connected()).as("the client continues to try").isNotDone();
         }
     }

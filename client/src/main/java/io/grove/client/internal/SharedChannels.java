@@ -93,7 +93,7 @@ final class SharedChannels {
                 case REQUEST_TIMEOUT, TLS_FAILED, NO_LEADER, STALE_READ_REFUSED -> hasFailed = true;
                 default -> {} // Keeps the connection: a new one would get the same response.
             }
-            return wasTooSlow ? StreamEnd.ofNetwork("could not be reached in time") : end;
+            return wasTooSlow ? StreamEnd.ofNetwork("has not responded in time") : end;
         }
     }
 

@@ -11,6 +11,7 @@ import io.grove.client.internal.request.CallbackQueue;
 import io.grove.client.internal.request.ErrorMapping;
 import io.grove.client.internal.request.Promise;
 import io.grove.client.internal.session.ClientRuntime;
+import io.grove.client.internal.transport.AddressProblems;
 import io.grove.client.internal.transport.Channels;
 import io.grove.client.internal.transport.Loop;
 import io.grove.client.internal.transport.MemberRotation;
@@ -203,6 +204,7 @@ final class UnaryCaller {
         private final long deadlineNanos;
         private Loop.Timer next = () -> {};
         private Loop.Timer late = () -> {};
+        private final AddressProblems problems = new AddressProblems();
         private int tlsFailures;
         private int pauses;
         private GroveException lastProblem = new GroveException(Reason.REQUEST_TIMEOUT, "no member has answered yet");
@@ -249,6 +251,7 @@ final class UnaryCaller {
             // An unresponsive host may use only its share of the timeout, so that all members can be tried.
             long share = Math.max(ATTEMPT_MIN_NANOS, timeoutNanos() / rotation.size()) + uploadNanos;
             MemberAddress member = rotation.current();
+            problems.begun(member);
             SharedChannels.Connection connection = channels.to(member);
             Consumer<StreamEnd> ended = end -> tryNext(member, connection.failed(end));
             connection.use(
@@ -272,9 +275,11 @@ final class UnaryCaller {
                 return;
             }
             lastProblem = end.at(member).error();
+            problems.put(member, String.valueOf(lastProblem.getMessage()));
             tlsFailures = lastProblem.reason() == Reason.TLS_FAILED ? tlsFailures + 1 : 0;
             if (tlsFailures >= rotation.round()) {
-                end(lastProblem); // No member offers a secure connection, so waiting would not help.
+                // No member offers a secure connection, so waiting would not help.
+                end(new GroveException(Reason.TLS_FAILED, problems.toString()));
                 return;
             }
             switch (lastProblem.reason()) {
@@ -283,7 +288,7 @@ final class UnaryCaller {
                     long leftMs = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - loop.nowNanos()) + 1;
                     next = loop.after(Math.max(0, Math.min(Math.max(delayMs, pauseMs(end)), leftMs)), this::ask);
                 }
-                default -> end(end.error());
+                default -> end(end.isBreak() ? lastProblem : end.error());
             }
         }
 
@@ -297,10 +302,10 @@ final class UnaryCaller {
         }
 
         private GroveException late() {
-            return lastProblem.reason() == Reason.REQUEST_TIMEOUT
-                    ? new GroveException(
-                            Reason.REQUEST_TIMEOUT, "no answer within the request timeout; " + lastProblem.getMessage())
-                    : lastProblem;
+            String prefix =
+                    lastProblem.reason() == Reason.REQUEST_TIMEOUT ? "no answer within the request timeout; " : "";
+            return new GroveException(
+                    lastProblem.reason(), prefix + problems, GroveException.Facts.of(lastProblem.metadata()));
         }
 
         @Override

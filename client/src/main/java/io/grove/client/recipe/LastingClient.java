@@ -129,7 +129,7 @@ public final class LastingClient implements AutoCloseable {
         }
         retries.succeeded();
         var unused = expired.closeAsync();
-        LOG.info("event=session_renewed");
+        LOG.warn("event=session_renewed"); // It has the level of the expiry, so that a log shows both or neither.
         due.forEach(setUp -> ApplicationCode.run(() -> setUp.accept(next)));
         follow(next);
         var unusedConnected = next.connected().whenComplete((session, failure) -> {

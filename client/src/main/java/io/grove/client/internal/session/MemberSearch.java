@@ -5,13 +5,14 @@ import io.grove.client.ClientConfig;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
 import io.grove.client.MemberAddress;
+import io.grove.client.internal.transport.AddressProblems;
 import io.grove.client.internal.transport.MemberRotation;
 import io.grove.client.internal.transport.Moment;
 import io.grove.client.internal.transport.StreamEnd;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +38,10 @@ final class MemberSearch {
     private final boolean isLearning;
 
     /** The outcome for each address since a member last served the session. */
-    private final Map<MemberAddress, String> outcomes = new LinkedHashMap<>();
+    private final AddressProblems outcomes = new AddressProblems();
+
+    /** The addresses at which an attempt has failed since a member last served the session. */
+    private final Set<MemberAddress> failed = new HashSet<>();
 
     private String cluster = "";
     private long retryAfterMs;
@@ -82,7 +86,7 @@ final class MemberSearch {
      * to fit into the lease.
      */
     StreamAttempt.Limits begun(boolean hasSession, Moment now) {
-        outcomes.putIfAbsent(current(), "member " + current() + " has not answered yet");
+        outcomes.begun(current());
         long timeoutMs = TimeUnit.NANOSECONDS.toMillis(lease.timeoutNanos());
         long leaseMs = TimeUnit.NANOSECONDS.toMillis(lease.remainingNanos(now));
         if (leaseMs > 0) {
@@ -109,6 +113,7 @@ final class MemberSearch {
         cluster = name;
         rotation.succeeded();
         outcomes.clear();
+        failed.clear();
         tlsFailuresInARow = 0;
         attemptsInDoubt = 0;
     }
@@ -131,9 +136,15 @@ final class MemberSearch {
     void failed(StreamEnd end) {
         GroveException problem = end.error();
         outcomes.put(current(), String.valueOf(problem.getMessage()));
+        failed.add(current());
         retryAfterMs = end.retryAfterMs();
         tlsFailuresInARow = problem.reason() == Reason.TLS_FAILED ? tlsFailuresInARow + 1 : 0;
         attemptsInDoubt += attemptsInDoubt > 0 || end.deniesSession() ? 1 : 0;
+    }
+
+    /** Whether every address has failed since a member last served the session. */
+    boolean hasFailedEverywhere() {
+        return failed.size() >= rotation.size();
     }
 
     /** Whether TLS has failed at every address, so that retrying would not help. */
@@ -164,6 +175,6 @@ final class MemberSearch {
     /** The addresses that were tried, with the outcomes. */
     @Override
     public String toString() {
-        return outcomes.isEmpty() ? "no member was tried yet" : String.join("; ", outcomes.values());
+        return outcomes.toString();
     }
 }

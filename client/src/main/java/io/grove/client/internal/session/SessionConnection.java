@@ -57,6 +57,7 @@ final class SessionConnection implements StreamAttempt.Owner {
     private final SessionStreams streams;
     private final SessionTraffic traffic;
     private final Closing closing = new Closing();
+    private final OutageLog outages;
     private final FirstConnection opened;
     private final Promise<@Nullable Void> closed;
 
@@ -76,6 +77,7 @@ final class SessionConnection implements StreamAttempt.Owner {
         this.handshake = new SessionHandshake(config);
         this.streams = new SessionStreams(config, runtime, lease, callbackQueue, handshake, closing);
         this.opened = new FirstConnection(loop, callbackQueue, config.requestTimeout(), streams.search());
+        this.outages = new OutageLog(config.clientName(), loop, streams.search());
         this.lifecycle = new SessionLifecycle(runtime.observer());
         this.status = status;
         this.ticks = new Ticks(loop, lease, this::tick);
@@ -86,6 +88,7 @@ final class SessionConnection implements StreamAttempt.Owner {
     /** Starts the client. From any thread, once. */
     void start() {
         loop.execute(() -> {
+            outages.disconnected();
             step(Event.START);
             ticks.start();
         });
@@ -127,6 +130,7 @@ final class SessionConnection implements StreamAttempt.Owner {
             if (lifecycle.state() == State.EXPIRED) {
                 release();
             } else if (closing.request()) {
+                outages.stop();
                 handshake.setLinger(lingering);
                 loop.after(closeTimeoutMs(), this::closeNow);
                 continueClosing();
@@ -169,7 +173,7 @@ final class SessionConnection implements StreamAttempt.Owner {
         LOG.debug("event=session_step client={} state={} step={}", config.clientName(), lifecycle.state(), event);
         ticks.resume();
         switch (lifecycle.take(event)) {
-            case DIAL -> streams.dial(status.lastZxidSeen(), this);
+            case DIAL -> dial();
             case BACK_OFF -> backOff();
             case BEGIN -> begin();
             case SUSPEND -> suspend();
@@ -178,6 +182,15 @@ final class SessionConnection implements StreamAttempt.Owner {
             case EXPIRE -> expire();
             case FINISH -> finish();
         }
+    }
+
+    private void dial() {
+        streams.dial(status.lastZxidSeen(), this);
+        publishProblem();
+    }
+
+    private void publishProblem() {
+        status.explain(streams.search().toString());
     }
 
     private void backOff() {
@@ -191,6 +204,7 @@ final class SessionConnection implements StreamAttempt.Owner {
 
     private void suspend() {
         closing.streamEnded();
+        outages.disconnected();
         LOG.info("event=session_suspended client={} reason=\"{}\"", config.clientName(), lastProblem.getMessage());
         List<Runnable> calls = streams.isLeaving() ? List.of() : status.suspend();
         if (streams.isLeaving()) {
@@ -217,11 +231,9 @@ final class SessionConnection implements StreamAttempt.Owner {
     }
 
     private void expire() {
-        status.become(SessionState.EXPIRED);
-        lease.ended();
-        LOG.info("event=session_expired client={} reason=\"{}\"", config.clientName(), lastProblem.getMessage());
+        LOG.warn("event=session_expired client={} reason=\"{}\"", config.clientName(), lastProblem.getMessage());
         end = new GroveException(Reason.SESSION_EXPIRED, "the session has expired: " + lastProblem.getMessage());
-        endEverything(SessionEvent.EXPIRED);
+        endEverything(SessionState.EXPIRED, SessionEvent.EXPIRED);
         if (closing.isRequested()) {
             release();
         }
@@ -231,12 +243,12 @@ final class SessionConnection implements StreamAttempt.Owner {
         if (handshake.hasSession() && !isGone) {
             LOG.warn("event=session_left_to_expire client={} tried=\"{}\"", config.clientName(), streams.search());
         }
-        status.become(SessionState.CLOSED);
-        lease.ended();
         if (end.reason() == Reason.REQUEST_TIMEOUT) {
-            end = new GroveException(Reason.CLOSED, "the client is closed");
+            String problem =
+                    isGone ? "" : status.problem().map(why -> "; " + why).orElse("");
+            end = new GroveException(Reason.CLOSED, "the client is closed" + problem);
         }
-        endEverything(SessionEvent.CLOSED);
+        endEverything(SessionState.CLOSED, SessionEvent.CLOSED);
         release();
     }
 
@@ -250,7 +262,11 @@ final class SessionConnection implements StreamAttempt.Owner {
         }
     }
 
-    private void endEverything(SessionEvent event) {
+    private void endEverything(SessionState last, SessionEvent event) {
+        status.explain(String.valueOf(end.getMessage()));
+        status.become(last);
+        lease.ended();
+        outages.stop();
         streams.drop();
         List<Runnable> calls = traffic.end(end);
         calls.addAll(status.notifyListeners(event));
@@ -281,13 +297,9 @@ final class SessionConnection implements StreamAttempt.Owner {
         }
         if (!traffic.isAdmitted()) {
             streams.search().waitsForToken(traffic.obstacle());
-        } else if (status.state() != SessionState.CONNECTED) {
-            // The application sees a stream as connected only once its token is accepted.
-            LOG.debug(
-                    "event=session_served client={} member={}",
-                    config.clientName(),
-                    streams.search().current());
-            callbackQueue.post(status.connect(opened));
+            publishProblem();
+        } else {
+            admitted();
         }
         traffic.send(present);
         if (lifecycle.state() == State.CLOSING && traffic.isDrained()) {
@@ -297,8 +309,24 @@ final class SessionConnection implements StreamAttempt.Owner {
         }
     }
 
+    /** The application sees a stream as connected only once its token is accepted. */
+    private void admitted() {
+        outages.connected();
+        if (status.state() != SessionState.CONNECTED) {
+            LOG.debug(
+                    "event=session_served client={} member={}",
+                    config.clientName(),
+                    streams.search().current());
+            callbackQueue.post(status.connect(opened));
+        }
+    }
+
     private void reject(GroveException why) {
-        end = why;
+        // TLS is given up only when it has failed at every address, so the error names them all.
+        end = why.reason() == Reason.TLS_FAILED
+                ? new GroveException(why.reason(), streams.search().toString())
+                : why;
+        outages.gaveUp(end);
         step(lifecycle.state() == State.CLOSING ? Event.CLOSE_LATE : Event.REFUSED);
     }
 
@@ -313,13 +341,18 @@ final class SessionConnection implements StreamAttempt.Owner {
         long now = loop.nowNanos();
         boolean wasPaused = ticks.lateNanos() > lease.timeoutNanos() / 6;
         streams.delivery().returnCredit();
-        traffic.giveUpLate(
-                now, () -> lifecycle.state() == State.CONNECTED && traffic.isAdmitted() ? "" : "; " + streams.search());
+        traffic.giveUpLate(now, this::whyLate);
         if (ticks.takeProgress(now)) {
             traffic.reportProgress();
         }
         streams.tick(wasPaused, traffic.isUploading());
         ticks.next(idleNanos());
+    }
+
+    private String whyLate() {
+        return isServed() && traffic.isAdmitted()
+                ? "; member " + streams.search().current() + " is connected, but has not responded"
+                : "; " + streams.search();
     }
 
     /**
@@ -400,6 +433,7 @@ final class SessionConnection implements StreamAttempt.Owner {
     public void ended(StreamEnd streamEnd) {
         lastProblem = streamEnd.error();
         streams.search().failed(streamEnd);
+        publishProblem();
         // A break while the client is not reading is not blamed on the oldest request, whose response may have arrived
         // unread.
         GroveException cause = streamEnd.isBreak() && !streams.delivery().isFull() ? traffic.countBreak() : null;

@@ -7,6 +7,7 @@ import io.grove.client.SessionState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,7 @@ final class SessionStatus {
     private volatile SessionState state = SessionState.CONNECTING;
     private volatile @Nullable SessionInfo info;
     private volatile long lastZxidSeen;
+    private volatile String problem = "no member was tried yet";
 
     SessionState state() {
         return state;
@@ -27,6 +29,16 @@ final class SessionStatus {
 
     long lastZxidSeen() {
         return lastZxidSeen;
+    }
+
+    /** Why no member serves the session; empty while one does. */
+    Optional<String> problem() {
+        return state == SessionState.CONNECTED ? Optional.empty() : Optional.of(problem);
+    }
+
+    /** Records the value of {@link #problem}. Call it before the state changes, so that readers see both. */
+    void explain(String why) {
+        problem = why;
     }
 
     boolean isOver() {

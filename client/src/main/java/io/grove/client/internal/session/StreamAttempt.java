@@ -106,7 +106,7 @@ final class StreamAttempt implements Dialer.Listener {
         asked = runtime.loop().now();
         stream = runtime.dialer().dial(member, this, callbackQueue.firstFrames());
         stream.send(first);
-        limit(Math.max(LIMIT_MIN_MS, limits.connectMs()), "could not be reached");
+        limit(Math.max(LIMIT_MIN_MS, limits.connectMs()), "has not responded");
     }
 
     private void limit(long delayMs, String what) {
@@ -151,7 +151,7 @@ final class StreamAttempt implements Dialer.Listener {
         if (!connected) {
             connected = true;
             if (heartbeats == null) {
-                limit(openMs, "has not opened the session");
+                limit(openMs, "has not responded to the session request");
             }
         }
         owner.capacity();

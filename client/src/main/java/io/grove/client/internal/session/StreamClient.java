@@ -223,6 +223,11 @@ public final class StreamClient extends Reads implements GroveClient {
     }
 
     @Override
+    public Optional<String> connectionProblem() {
+        return status.problem();
+    }
+
+    @Override
     public Duration leaseRemaining() {
         return Duration.ofNanos(connection.leaseRemainingNanos());
     }

@@ -61,7 +61,9 @@ final class SubmissionQueue {
             reject(
                     request,
                     new GroveException(
-                            Reason.OVERLOADED, "the client has too many pending requests: " + config.limits()));
+                            Reason.OVERLOADED,
+                            "the client has too many pending requests: " + config.limits()
+                                    + status.problem().map(why -> "; " + why).orElse("")));
         } else {
             queue.add(request);
             if (isTakeDue.compareAndSet(false, true)) {

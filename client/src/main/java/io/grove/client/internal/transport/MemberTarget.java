@@ -10,7 +10,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -58,12 +57,11 @@ final class MemberTarget {
     }
 
     private static List<EquivalentAddressGroup> find(
-            MemberAddress member, AddressRotation rotation, NameResolver.Args args)
-            throws UnknownHostException, InterruptedException {
+            MemberAddress member, AddressRotation rotation, NameResolver.Args args) throws InterruptedException {
         Executor threads = Objects.requireNonNull(args.getOffloadExecutor(), "channels have one");
         List<InetAddress> found = LOOKUP.find(member.host(), ThreadLoop.clockNanos(), threads);
         if (found.isEmpty()) {
-            throw new UnknownHostException(member.host());
+            return List.of(); // For an exception, gRPC would log a warning of its own at every attempt.
         }
         return rotation.next(member, found).stream()
                 .map(host -> new EquivalentAddressGroup(new InetSocketAddress(host, member.port())))

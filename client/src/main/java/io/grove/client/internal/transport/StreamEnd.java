@@ -61,13 +61,15 @@ public record StreamEnd(GroveException error, String cluster, boolean isBreak) {
             return new StreamEnd(new GroveException(Reason.TLS_FAILED, tls));
         }
         Status status = Status.fromThrowable(failure);
-        if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
-            // gRPC's message describes its internal timers, which means nothing to users.
-            return ofNetwork("has not answered in time");
+        String network = NetworkFailure.explain(status);
+        if (network != null) {
+            return ofNetwork(network);
+        }
+        if (status.getCode() == Status.Code.UNIMPLEMENTED) {
+            return new StreamEnd(new GroveException(Reason.UNIMPLEMENTED, NetworkFailure.NO_VALID_ANSWER), "", true);
         }
         Reason reason = switch (status.getCode()) {
             case UNAVAILABLE, CANCELLED -> Reason.REQUEST_TIMEOUT;
-            case UNIMPLEMENTED -> Reason.UNIMPLEMENTED;
             case RESOURCE_EXHAUSTED -> Reason.OVERLOADED;
             default -> Reason.INTERNAL;
         };
@@ -90,7 +92,9 @@ public record StreamEnd(GroveException error, String cluster, boolean isBreak) {
     /** Returns a copy whose message names the member. */
     public StreamEnd at(MemberAddress member) {
         // The client's own messages are sentence fragments ("is not responding"); members send whole sentences.
-        boolean isPredicate = error.reason() == Reason.REQUEST_TIMEOUT || error.reason() == Reason.TLS_FAILED;
+        boolean isPredicate = error.reason() == Reason.REQUEST_TIMEOUT
+                || error.reason() == Reason.TLS_FAILED
+                || (error.reason() == Reason.UNIMPLEMENTED && isBreak);
         String message = "member " + member + (isPredicate ? " " : ": ") + error.getMessage();
         GroveException named = new GroveException(error.reason(), message, GroveException.Facts.of(error.metadata()));
         return new StreamEnd(named, "", isBreak);

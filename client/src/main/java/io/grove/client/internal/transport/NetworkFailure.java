@@ -1,0 +1,40 @@
+package io.grove.client.internal.transport;
+
+import io.grpc.Status;
+import java.io.EOFException;
+import java.net.UnknownHostException;
+import java.nio.channels.ClosedChannelException;
+import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Puts the common failures of a connection into plain words. gRPC and Netty distinguish most only by message. */
+final class NetworkFailure {
+    /** A member that stops, or that is too old for a call, cannot be told apart from another kind of server. */
+    static final String NO_VALID_ANSWER =
+            "gave no valid answer: is it a running, up-to-date member, at its client port?";
+
+    private NetworkFailure() {}
+
+    /** Describes the failure as the rest of a sentence about the member; null if it is not a common failure. */
+    static @Nullable String explain(Status status) {
+        String description = Objects.requireNonNullElse(status.getDescription(), "");
+        Throwable cause = status.getCause();
+        String message = cause == null ? "" : String.valueOf(cause.getMessage()).toLowerCase(Locale.ROOT);
+        if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
+            return "has not answered in time";
+        }
+        if (message.contains("connection refused")) {
+            return "cannot be reached: connection refused";
+        }
+        if (cause instanceof UnknownHostException || description.contains("no usable address")) {
+            return "cannot be reached: its host name cannot be resolved";
+        }
+        boolean hasHungUp = description.startsWith("Network closed")
+                || cause instanceof EOFException
+                || cause instanceof ClosedChannelException
+                || message.contains("connection reset")
+                || message.contains("broken pipe");
+        return hasHungUp || description.startsWith("http2 exception") ? NO_VALID_ANSWER : null;
+    }
+}
