@@ -1,5 +1,6 @@
 package io.grove.client.recipe;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -37,6 +38,12 @@ final class Delays {
     /** Runs a task on the timer thread itself. The task must neither block nor run the application's callbacks. */
     static Future<?> onTimer(long delayNanos, Runnable task) {
         return TIMER.schedule(task, delayNanos, TimeUnit.NANOSECONDS);
+    }
+
+    /** Runs a task after the delay, unless this future completes first. */
+    static void unlessDone(CompletableFuture<?> future, Duration delay, Runnable task) {
+        Future<?> timer = onTimer(TimeUnit.NANOSECONDS.convert(delay), () -> begin(task));
+        var unused = future.whenComplete((value, failure) -> timer.cancel(false));
     }
 
     static CompletableFuture<Void> pause(long delayMs) {

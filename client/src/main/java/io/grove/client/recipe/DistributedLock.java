@@ -11,7 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
 
 /**
  * A lock that at most one client holds, granted in the order of the requests. Each contender has an ephemeral
@@ -32,7 +31,10 @@ import java.util.function.Consumer;
  */
 public final class DistributedLock {
     /** How long an attempt with a zero time limit waits for the ensemble's response. */
-    private static final long RESPONSE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
+
+    /** How long an attempt waits beyond another time limit, if it has no current answer. */
+    private static final Duration GRACE = Duration.ofSeconds(2);
 
     private final GroveClient client;
     private final String path;
@@ -92,13 +94,20 @@ public final class DistributedLock {
     }
 
     /**
-     * Takes the lock if it is free now; completes with empty otherwise. Handles outages and errors like
+     * Takes the lock if it is free now; completes with empty if the ensemble says that it is taken. Fails with
+     * REQUEST_TIMEOUT if there is no answer within the request timeout, or 2 s if that is longer, and otherwise like
      * {@link #acquireAsync()}.
      */
     public CompletableFuture<Optional<Held>> tryAcquireAsync() {
+        Duration limit = client.requestTimeout();
         QueueSlot contender = contender();
+        return answer(contender, held(contender), limit.compareTo(GRACE) > 0 ? limit : GRACE);
+    }
+
+    /** Ends the acquisition as soon as the ensemble has granted the lock, or has said that it is taken. */
+    private CompletableFuture<Optional<Held>> answer(
+            QueueSlot contender, CompletableFuture<Held> acquisition, Duration limit) {
         CompletableFuture<Optional<Held>> attempt = new CompletableFuture<>();
-        CompletableFuture<Held> acquisition = held(contender);
         var unusedHeld = acquisition.whenComplete((held, failure) -> {
             if (failure == null && !attempt.complete(Optional.of(held))) {
                 held.close();
@@ -113,13 +122,21 @@ public final class DistributedLock {
                 attempt.complete(Optional.empty());
             }
         });
+        Delays.unlessDone(acquisition, limit, () -> {
+            if (acquisition.cancel(false)) {
+                attempt.completeExceptionally(new GroveException(
+                        Reason.REQUEST_TIMEOUT,
+                        "no answer about the lock " + path + "; " + Failures.whyUnanswered(client),
+                        GroveException.Facts.ofPath(path)));
+            }
+        });
         var unusedEnd = attempt.whenComplete((done, failure) -> acquisition.cancel(false));
         return attempt;
     }
 
     /**
-     * Waits for the lock for at most this time, then cancels the acquisition and throws REQUEST_TIMEOUT. Otherwise
-     * throws the exceptions of {@link #acquireAsync()}. Must not be called on the callback thread.
+     * Like {@link #tryAcquire}, but also throws REQUEST_TIMEOUT when the lock was not free in time. The message says
+     * whether the lock was taken, or why the ensemble has not answered.
      */
     public Held acquire(Duration limit) throws InterruptedException {
         return tryAcquire(limit)
@@ -130,20 +147,34 @@ public final class DistributedLock {
     }
 
     /**
-     * The same as {@link #acquire}, but returns empty when the lock was not free in time. A limit of zero takes the
-     * lock if it is free, and waits up to 10 s for the ensemble's response.
+     * Waits for the lock for this time; returns empty if the ensemble says that it is still taken. If the ensemble has
+     * not answered by then, or the client is disconnected, waits up to 2 s more, and then throws REQUEST_TIMEOUT. A
+     * limit of zero takes the lock if it is free, and waits up to 10 s for the answer.
+     *
+     * <p>Also throws the exceptions of {@link #acquireAsync()}, and {@link IllegalArgumentException} for a negative
+     * limit. Must not be called on the callback thread.
      */
     public Optional<Held> tryAcquire(Duration limit) throws InterruptedException {
         if (client.onCallbackThread()) {
             throw new IllegalStateException("called on the callback thread, which would deadlock");
         }
-        long limitNanos = TimeUnit.NANOSECONDS.convert(limit); // A null limit must fail before a contender is created.
+        if (limit.isNegative()) {
+            throw new IllegalArgumentException("the limit " + limit + " is negative; use zero for no waiting");
+        }
+        QueueSlot contender = contender();
+        CompletableFuture<Held> acquisition = held(contender);
         try {
-            return limitNanos != 0
-                    ? Optional.of(await(acquireAsync(), limitNanos, Held::close))
-                    : await(tryAcquireAsync(), RESPONSE_TIMEOUT_NANOS, held -> held.ifPresent(Held::close));
-        } catch (TimeoutException e) {
-            return Optional.empty();
+            try {
+                return Optional.of(acquisition.get(TimeUnit.NANOSECONDS.convert(limit), TimeUnit.NANOSECONDS));
+            } catch (TimeoutException e) {
+                return answer(contender, acquisition, limit.isZero() ? RESPONSE_TIMEOUT : GRACE)
+                        .get();
+            }
+        } catch (InterruptedException e) {
+            if (!acquisition.cancel(false)) {
+                var unused = acquisition.thenAccept(Held::close);
+            }
+            throw e;
         } catch (ExecutionException e) {
             throw e.getCause() instanceof GroveException cause
                     ? cause.rethrown()
@@ -171,27 +202,6 @@ public final class DistributedLock {
     public interface Work {
         /** Does the work in the calling thread. An interrupt asks it to stop immediately. */
         void run(Held held) throws Exception;
-    }
-
-    /**
-     * Waits for the acquisition. After a timeout or an interrupt it is cancelled; a lock granted at that moment is
-     * returned (timeout) or released (interrupt).
-     */
-    private static <T> T await(CompletableFuture<T> acquisition, long limitNanos, Consumer<T> release)
-            throws InterruptedException, ExecutionException, TimeoutException {
-        try {
-            return acquisition.get(limitNanos, TimeUnit.NANOSECONDS);
-        } catch (TimeoutException e) {
-            if (acquisition.cancel(false)) {
-                throw e;
-            }
-            return acquisition.get();
-        } catch (InterruptedException e) {
-            if (!acquisition.cancel(false)) {
-                var unused = acquisition.thenAccept(release);
-            }
-            throw e;
-        }
     }
 
     /** The lock while it is held. Closing it releases the lock; it may be closed repeatedly. Thread-safe. */

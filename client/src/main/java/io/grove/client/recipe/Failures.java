@@ -1,5 +1,6 @@
 package io.grove.client.recipe;
 
+import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
 import java.util.concurrent.CompletionException;
@@ -32,6 +33,14 @@ final class Failures {
      */
     static boolean isSessionOver(Throwable failure) {
         return is(failure, Reason.SESSION_EXPIRED) || is(failure, Reason.CLOSED);
+    }
+
+    /** Why this client gets no answer, with the addresses. */
+    static String whyUnanswered(GroveClient client) {
+        return client.connectionProblem()
+                .or(() -> client.session()
+                        .map(session -> "member " + session.member() + " is connected, but has not responded"))
+                .orElse("no member has responded");
     }
 
     /** Whether the same request can succeed later without a change by a user. */

@@ -10,6 +10,7 @@ import io.grove.client.OperationResult.Created;
 import io.grove.client.ReadOptions;
 import io.grove.client.SessionEvent;
 import io.grove.client.SessionListener;
+import io.grove.client.SessionState;
 import io.grove.client.TurnWatch;
 import io.grove.client.WatchEvent;
 import io.grove.client.WatchListener;
@@ -67,13 +68,14 @@ final class QueueSlot {
     private final HoldingTime holding;
     private final AtomicReference<State> state = new AtomicReference<>(State.WAITING);
     private volatile Tracking tracking = Tracking.NONE;
+    private volatile boolean wasSuspended;
 
     // This and the following futures each complete at one step of the slot's progress; see their accessors.
     private final CompletableFuture<Created> created = new CompletableFuture<>();
     private final CompletableFuture<Long> first = new CompletableFuture<>();
     private final CompletableFuture<Void> lost = new CompletableFuture<>();
     private final CompletableFuture<Void> gone = new CompletableFuture<>();
-    private final CompletableFuture<Void> behind = new CompletableFuture<>();
+    private volatile CompletableFuture<Void> behind = new CompletableFuture<>();
 
     private final Retries retries = new Retries();
     private final SessionListener sessionListener = this::sessionChanged;
@@ -171,8 +173,15 @@ final class QueueSlot {
         return result;
     }
 
-    /** Completes when this slot has to wait for another contender. */
+    /**
+     * Completes when the ensemble has said that this slot has to wait for another contender. The queue may have moved
+     * during a suspension, so an earlier answer is then replaced by a new read.
+     */
     CompletableFuture<Void> behind() {
+        if (behind.isDone() && (wasSuspended || client.state() != SessionState.CONNECTED)) {
+            behind = new CompletableFuture<>();
+            check();
+        }
         return behind;
     }
 
@@ -371,9 +380,10 @@ final class QueueSlot {
 
     private void sessionChanged(SessionEvent event) {
         switch (event) {
-            case EXPIRED -> sessionOver(new GroveException(Reason.SESSION_EXPIRED, "the session has expired"));
-            case CLOSED -> sessionOver(new GroveException(Reason.CLOSED, "the client is closed"));
-            case CONNECTED, SUSPENDED, RECONNECTED -> {}
+            case EXPIRED -> sessionOver(new GroveException(Reason.SESSION_EXPIRED, Failures.whyUnanswered(client)));
+            case CLOSED -> sessionOver(new GroveException(Reason.CLOSED, Failures.whyUnanswered(client)));
+            case SUSPENDED -> wasSuspended = true;
+            case CONNECTED, RECONNECTED -> {}
         }
     }
 

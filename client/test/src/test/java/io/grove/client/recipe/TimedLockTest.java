@@ -1,0 +1,78 @@
+package io.grove.client.recipe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.grove.client.GroveClient;
+import io.grove.client.GroveException;
+import io.grove.client.SessionState;
+import io.grove.client.recipe.DistributedLock.Held;
+import io.grove.test.GroveTest;
+import io.grove.test.TestMember;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A lock is reported as taken only if the ensemble has said so. */
+@GroveTest
+@Timeout(60)
+class TimedLockTest {
+    private static final Duration SOON = Duration.ofSeconds(20);
+
+    @Test
+    void aLimitShorterThanARoundTripStillGetsTheAnswer(GroveClient one, GroveClient two) throws Exception {
+        new DistributedLock(one, "/warm-up").acquire(SOON).close();
+
+        assertThat(new DistributedLock(one, "/lock").tryAcquire(Duration.ofNanos(1)))
+                .isPresent();
+        assertThat(new DistributedLock(two, "/lock").tryAcquire(Duration.ofNanos(1)))
+                .isEmpty();
+    }
+
+    @Test
+    void aDisconnectedClientNamesTheMemberAndLeavesNoZnode(TestMember member, GroveClient client) throws Exception {
+        DistributedLock lock = new DistributedLock(client, "/lock");
+        member.disconnect(client);
+
+        assertThatThrownBy(() -> lock.tryAcquire(Duration.ofMillis(1)))
+                .isInstanceOf(GroveException.class)
+                .hasMessageContainingAll("/lock", member.address(), "unreachable");
+
+        member.reconnect(client);
+        assertThat(lock.tryAcquire(SOON)).isPresent();
+    }
+
+    @Test
+    void anAnswerFromBeforeASuspensionIsReplaced(TestMember member, GroveClient one, GroveClient two) throws Exception {
+        Held held = new DistributedLock(one, "/lock").acquire(SOON);
+        QueueSlot waiter = new QueueSlot(two, "/lock", Claim.alone(Role.LOCK), new byte[0]);
+        assertThat(waiter.behind()).succeedsWithin(SOON);
+
+        CompletableFuture<Void> stillTaken = askWhileDisconnected(member, two, waiter);
+        member.reconnect(two);
+        assertThat(stillTaken).succeedsWithin(SOON);
+
+        CompletableFuture<Void> noLongerTaken = askWhileDisconnected(member, two, waiter);
+        held.release().join();
+        member.reconnect(two);
+        assertThat(waiter.whenFirst(token -> token)).succeedsWithin(SOON);
+        assertThat(noLongerTaken).isNotDone();
+    }
+
+    private static CompletableFuture<Void> askWhileDisconnected(TestMember member, GroveClient client, QueueSlot slot) {
+        member.disconnect(client);
+        await().until(() -> client.state() == SessionState.SUSPENDED);
+        CompletableFuture<Void> answer = slot.behind();
+        assertThat(answer).isNotDone();
+        return answer;
+    }
+
+    @Test
+    void aNegativeLimitIsRejected(GroveClient client) {
+        assertThatThrownBy(() -> new DistributedLock(client, "/lock").tryAcquire(Duration.ofSeconds(-1)))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("negative");
+    }
+}
