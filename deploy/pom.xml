@@ -12,7 +12,7 @@
 
   <artifactId>grove-deploy</artifactId>
   <name>Grove :: deploy</name>
-  <description>The distribution. Its own jar contains only the name of the commit.</description>
+  <description>The distribution. Its own jar contains only the name of the commit and the logging configuration.</description>
 
   <dependencies>
     <dependency>
@@ -54,15 +54,6 @@
   </dependencies>
 
   <build>
-    <!-- This copies nothing, but creates target/classes. The compiler of dependent modules warns if that is missing. -->
-    <resources>
-      <resource>
-        <directory>src</directory>
-        <excludes>
-          <exclude>**</exclude>
-        </excludes>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>

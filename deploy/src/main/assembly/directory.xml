@@ -26,7 +26,7 @@
       <outputDirectory>conf</outputDirectory>
     </fileSet>
     <fileSet>
-      <directory>${project.basedir}/../server/src/main/resources</directory>
+      <directory>${project.basedir}/src/main/resources</directory>
       <outputDirectory>conf</outputDirectory>
       <includes>
         <include>logback.xml</include>
