@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grove.api.internal.net.FreePorts;
+import io.grove.api.v1.AccessServiceGrpc;
 import io.grove.api.v1.Capacity;
 import io.grove.api.v1.ClusterServiceGrpc;
 import io.grove.api.v1.CreateRequest;
 import io.grove.api.v1.GetStatusResponse;
+import io.grove.api.v1.LockServiceGrpc;
 import io.grove.api.v1.OpenPort;
 import io.grove.api.v1.Role;
 import io.grove.api.v1.SessionServiceGrpc;
@@ -104,6 +106,8 @@ class MemberSurfaceTest {
 
         for (String service : List.of(
                 "",
+                AccessServiceGrpc.SERVICE_NAME,
+                LockServiceGrpc.SERVICE_NAME,
                 TreeServiceGrpc.SERVICE_NAME,
                 SessionServiceGrpc.SERVICE_NAME,
                 WatchServiceGrpc.SERVICE_NAME,

@@ -4,10 +4,6 @@ import io.grove.api.v1.ClusterServiceGrpc;
 import io.grove.api.v1.GetStatusResponse;
 import io.grove.api.v1.ListAuditRecordsRequest;
 import io.grove.api.v1.ListAuditRecordsResponse;
-import io.grove.api.v1.LockServiceGrpc;
-import io.grove.api.v1.SessionServiceGrpc;
-import io.grove.api.v1.TreeServiceGrpc;
-import io.grove.api.v1.WatchServiceGrpc;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
 import io.grove.server.endpoint.EndpointServices;
@@ -58,14 +54,6 @@ public final class GrpcEndpoint implements AutoCloseable {
     private static final int DRAIN_THREADS = 2;
     private static final long CONNECTION_IDLE_MINUTES = 5;
 
-    /** Health is reported per service; the empty name represents the whole member. */
-    private static final List<String> HEALTH_NAMES = List.of(
-            HealthStatusManager.SERVICE_NAME_ALL_SERVICES,
-            TreeServiceGrpc.SERVICE_NAME,
-            SessionServiceGrpc.SERVICE_NAME,
-            WatchServiceGrpc.SERVICE_NAME,
-            LockServiceGrpc.SERVICE_NAME);
-
     private final EndpointServices services;
     private final EventLoops loops = new EventLoops();
     private final Workers executor = new Workers("grove-endpoint", DRAIN_THREADS);
@@ -83,6 +71,7 @@ public final class GrpcEndpoint implements AutoCloseable {
 
     private final JsonCalls consoleCalls;
     private final Server server;
+    private final List<String> serviceNames;
     private @Nullable ScheduledTask healthChecks;
 
     /**
@@ -142,7 +131,16 @@ public final class GrpcEndpoint implements AutoCloseable {
                 .addService(LateParsing.of(new MoveGrpcService(services, calls, backups)))
                 .addService(LateParsing.of(new HistoryGrpcService(services, executor, historyWriters, historyReplays)))
                 .build();
+        this.serviceNames = publicNames(server);
         reflection.describe(server);
+    }
+
+    /** The services of the API, each of which has a health status. */
+    private static List<String> publicNames(Server server) {
+        return server.getImmutableServices().stream()
+                .map(service -> service.getServiceDescriptor().getName())
+                .filter(name -> name.startsWith("grove.v1."))
+                .toList();
     }
 
     /** Exposes the services to clients that use the Connect protocol. */
@@ -224,9 +222,11 @@ public final class GrpcEndpoint implements AutoCloseable {
 
     private void checkHealth() {
         ServingStatus status = services.core().isInContact() ? ServingStatus.SERVING : ServingStatus.NOT_SERVING;
-        HEALTH_NAMES.forEach(name -> health.setStatus(name, status));
-        // This service responds even without a leader.
-        health.setStatus(ClusterServiceGrpc.SERVICE_NAME, ServingStatus.SERVING);
+        health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, status);
+        for (String name : serviceNames) {
+            // The cluster service responds even without a leader.
+            health.setStatus(name, name.equals(ClusterServiceGrpc.SERVICE_NAME) ? ServingStatus.SERVING : status);
+        }
     }
 
     /** The calls for the console; other web pages must not read their responses. */
