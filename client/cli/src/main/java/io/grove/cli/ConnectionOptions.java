@@ -1,7 +1,7 @@
 package io.grove.cli;
 
+import io.grove.api.internal.text.SavedText;
 import io.grove.api.internal.text.ZoneName;
-import io.grove.cli.context.Connection;
 import io.grove.cli.context.ContextException;
 import io.grove.cli.context.Contexts;
 import io.grove.cli.context.Contexts.Chosen;
@@ -122,7 +122,7 @@ public final class ConnectionOptions {
         if (given != null) {
             return given;
         }
-        String text = Connection.withoutQuotes(chosen().variables().getOrDefault(variable, ""));
+        String text = SavedText.withoutQuotes(chosen().variables().getOrDefault(variable, ""));
         try {
             return text.isEmpty() ? null : parser.apply(text);
         } catch (IllegalArgumentException e) {
@@ -147,7 +147,7 @@ public final class ConnectionOptions {
     private List<String> warnings(Map<String, String> variables) {
         List<String> warnings = new ArrayList<>();
         if (servers == null
-                && Connection.withoutQuotes(variables.getOrDefault("GROVE_SERVERS", ""))
+                && SavedText.withoutQuotes(variables.getOrDefault("GROVE_SERVERS", ""))
                         .isEmpty()) {
             Stream.of("GROVE_SERVERS", "GROVE_CONTEXT")
                     .filter(name -> context == null && variables.containsKey(name))
@@ -156,7 +156,7 @@ public final class ConnectionOptions {
                 warnings.add("--context is empty, so the default servers are used");
             }
         }
-        String credential = Connection.withoutQuotes(variables.getOrDefault("GROVE_AUTH", ""));
+        String credential = SavedText.withoutQuotes(variables.getOrDefault("GROVE_AUTH", ""));
         if (credentials == null && credentialsFile == null && !credential.equals(credential.stripTrailing())) {
             warnings.add("GROVE_AUTH ends with a space or newline, which is treated as part of the password");
         }

@@ -1,6 +1,6 @@
 package io.grove.cli;
 
-import io.grove.cli.context.Connection;
+import io.grove.api.internal.text.SavedText;
 import io.grove.cli.file.UserPath;
 import io.grove.client.TokenSource;
 import java.nio.file.Files;
@@ -82,7 +82,7 @@ final class TokenOptions {
      */
     private static String value(Map<String, String> variables, String name) {
         String text = variables.getOrDefault(name, "").strip();
-        String inner = Connection.withoutQuotes(text);
+        String inner = SavedText.withoutQuotes(text);
         return inner.equals(text) || inner.indexOf(text.charAt(0)) >= 0 ? text : inner.strip();
     }
 

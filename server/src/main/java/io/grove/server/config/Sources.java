@@ -1,6 +1,7 @@
 package io.grove.server.config;
 
 import io.grove.api.internal.text.SavedText;
+import io.grove.api.internal.text.Spelling;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;

@@ -11,6 +11,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -61,6 +63,22 @@ public final class SavedText {
                     .map(SavedText::decodedIfUtf8)
                     .collect(Collectors.joining("\n"));
         }
+    }
+
+    /** Strips the quotes around a value: unlike a shell, {@code docker --env-file} and Compose keep them. */
+    public static String withoutQuotes(String text) {
+        String bare = text.strip();
+        int last = bare.length() - 1;
+        boolean isQuoted = last > 0 && "\"'".indexOf(bare.charAt(0)) >= 0 && bare.charAt(0) == bare.charAt(last);
+        return isQuoted ? bare.substring(1, last) : text;
+    }
+
+    /** Why a file could not be used. The JDK's message is often only the file's name. */
+    public static String fault(IOException e) {
+        if (e instanceof NoSuchFileException) {
+            return "there is no such file or directory";
+        }
+        return e instanceof AccessDeniedException ? "permission denied" : String.valueOf(e.getMessage());
     }
 
     private static String decodedIfUtf8(String latin1) {

@@ -1,5 +1,6 @@
 package io.grove.cli.access;
 
+import io.grove.api.internal.text.SavedText;
 import io.grove.cli.ConnectedCommand;
 import io.grove.cli.ConnectionOptions;
 import io.grove.cli.GroveCli;
@@ -7,7 +8,6 @@ import io.grove.cli.JsonLine;
 import io.grove.cli.Output;
 import io.grove.cli.TenantMoves;
 import io.grove.cli.TextTable;
-import io.grove.cli.file.UserPath;
 import io.grove.cli.history.BackupDestination;
 import io.grove.cli.history.DirectoryBackup;
 import io.grove.cli.policy.Texts;
@@ -164,7 +164,7 @@ abstract class TenantMoveCommand extends ConnectedCommand {
             try {
                 return print(moves.restore(file, reached(connection())), "here");
             } catch (IOException e) {
-                output().failure("UNREADABLE", file + " cannot be read: " + UserPath.fault(e), Optional.empty());
+                output().failure("UNREADABLE", file + " cannot be read: " + SavedText.fault(e), Optional.empty());
                 return GroveCli.REFUSED;
             }
         }

@@ -20,14 +20,6 @@ public final class Connection {
 
     private Connection() {}
 
-    /** Strips the quotes around a value: unlike a shell, {@code docker --env-file} and Compose keep them. */
-    public static String withoutQuotes(String text) {
-        String bare = text.strip();
-        int last = bare.length() - 1;
-        boolean isQuoted = last > 0 && "\"'".indexOf(bare.charAt(0)) >= 0 && bare.charAt(0) == bare.charAt(last);
-        return isQuoted ? bare.substring(1, last) : text;
-    }
-
     /** Whether any connection variable is set. */
     static boolean isIn(Map<String, String> environment) {
         return Stream.concat(CREDENTIALS.stream(), OTHERS.stream())

@@ -1,5 +1,6 @@
 package io.grove.cli.context;
 
+import io.grove.api.internal.text.SavedText;
 import io.grove.client.ClientConfig;
 import java.io.IOException;
 import java.io.StringReader;
@@ -119,7 +120,7 @@ final class ContextLines {
         if (!Context.OPTIONS.contains(option)) {
             throw mistake(key, "'" + key + "' is not a valid key; a context has " + String.join(", ", Context.OPTIONS));
         }
-        String value = Connection.withoutQuotes(text);
+        String value = SavedText.withoutQuotes(text);
         if (value.isBlank()) {
             throw mistake(key, "'" + key + "' is empty: give it a value, or delete the line");
         }

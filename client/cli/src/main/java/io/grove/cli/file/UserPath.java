@@ -1,9 +1,6 @@
 package io.grove.cli.file;
 
 import io.grove.api.internal.text.HomeDirectory;
-import java.io.IOException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
@@ -16,13 +13,5 @@ public final class UserPath {
     /** The path that this text means. */
     public static Path of(String text) {
         return HomeDirectory.expand(text, System.getenv());
-    }
-
-    /** Why a file could not be used. The JDK's message is often only the file's name. */
-    public static String fault(IOException e) {
-        if (e instanceof NoSuchFileException) {
-            return "there is no such file or directory";
-        }
-        return e instanceof AccessDeniedException ? "permission denied" : String.valueOf(e.getMessage());
     }
 }

@@ -1,11 +1,11 @@
 package io.grove.cli.znode;
 
+import io.grove.api.internal.text.SavedText;
 import io.grove.cli.JsonLine;
 import io.grove.cli.Output;
 import io.grove.cli.OutputFormat;
 import io.grove.cli.SafeText;
 import io.grove.cli.file.OwnerOnly;
-import io.grove.cli.file.UserPath;
 import io.grove.cli.program.Terminals;
 import io.grove.client.GroveReader;
 import io.grove.client.Znode;
@@ -91,7 +91,7 @@ public final class GetCommand extends ReaderCommand {
                 out.flush();
             }
         } catch (IOException e) {
-            throw wrongUsage("cannot write " + (to == null ? "the data" : to) + ": " + UserPath.fault(e));
+            throw wrongUsage("cannot write " + (to == null ? "the data" : to) + ": " + SavedText.fault(e));
         }
     }
 }

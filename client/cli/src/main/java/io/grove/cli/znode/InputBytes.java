@@ -1,8 +1,8 @@
 package io.grove.cli.znode;
 
+import io.grove.api.internal.text.SavedText;
 import io.grove.cli.ClientSource;
 import io.grove.cli.Output;
-import io.grove.cli.file.UserPath;
 import io.grove.cli.program.Terminals;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
@@ -104,7 +104,7 @@ public final class InputBytes {
             }
             return bytes;
         } catch (IOException e) {
-            throw new ParameterException(command.commandLine(), "cannot read " + file + ": " + UserPath.fault(e), e);
+            throw new ParameterException(command.commandLine(), "cannot read " + file + ": " + SavedText.fault(e), e);
         }
     }
 }

@@ -1,11 +1,11 @@
 package io.grove.cli.znode;
 
+import io.grove.api.internal.text.SavedText;
 import io.grove.cli.ConnectedCommand;
 import io.grove.cli.ConnectionOptions;
 import io.grove.cli.GroveCli;
 import io.grove.cli.Output;
 import io.grove.cli.StopSignal;
-import io.grove.cli.file.UserPath;
 import io.grove.cli.program.CannotStartException;
 import io.grove.cli.program.ChangeRunner;
 import io.grove.cli.program.CurrentZnodes;
@@ -166,7 +166,7 @@ final class WatchedProgram {
             }
             return now;
         } catch (IOException e) {
-            throw command.wrongUsage("cannot read or write " + resume + ": " + UserPath.fault(e));
+            throw command.wrongUsage("cannot read or write " + resume + ": " + SavedText.fault(e));
         }
     }
 

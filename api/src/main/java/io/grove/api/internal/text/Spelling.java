@@ -1,14 +1,14 @@
-package io.grove.server.config;
+package io.grove.api.internal.text;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the word that was probably meant. */
-final class Spelling {
+public final class Spelling {
     private Spelling() {}
 
     /** Returns the known word with the smallest edit distance, at most {@code changesMax}; null if there is none. */
-    static @Nullable String nearest(String word, List<String> known, int changesMax) {
+    public static @Nullable String nearest(String word, List<String> known, int changesMax) {
         String nearest = null;
         int least = changesMax + 1;
         for (String candidate : known) {
