@@ -2,15 +2,13 @@ package io.grove.client.spring;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.grove.client.recipe.DistributedLock;
+import io.grove.client.GroveClient;
+import io.grove.client.GroveException;
 import io.grove.client.recipe.DistributedLock.Held;
 import io.grove.client.recipe.LastingClient;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeoutException;
 import net.javacrumbs.shedlock.core.AbstractSimpleLock;
 import net.javacrumbs.shedlock.core.ClockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
@@ -24,28 +22,36 @@ import net.javacrumbs.shedlock.support.LockException;
  * while the instance runs.
  */
 public final class GroveLockProvider implements LockProvider {
-    private static final Duration LIMIT = Duration.ofSeconds(10);
-
     private final LastingClient client;
     private final String path;
+    private final ApplicationName name;
 
     /** @param path the parent znode of the locks */
     public GroveLockProvider(LastingClient client, String path) {
-        this.client = client;
-        this.path = path;
+        this(client, path, new ApplicationName(""));
     }
 
-    /** Throws {@link LockException} if the ensemble does not respond within 10 s. */
+    GroveLockProvider(LastingClient client, String path, ApplicationName name) {
+        this.client = client;
+        this.path = path;
+        this.name = name;
+    }
+
+    /** Throws {@link LockException} if the ensemble rejects the attempt, or does not respond within 10 s. */
     @Override
     public Optional<SimpleLock> lock(LockConfiguration job) {
         String znode = path + "/" + URLEncoder.encode(job.getName(), UTF_8);
-        CompletableFuture<Optional<Held>> attempt = new DistributedLock(client.client(), znode).tryAcquireAsync();
-        Timers.unlessDone(attempt, LIMIT, () -> attempt.completeExceptionally(new TimeoutException()));
+        GroveClient session = client.client();
+        Optional<Held> lock;
         try {
-            return attempt.join().map(held -> new JobLock(job, held));
-        } catch (CompletionException e) {
-            throw new LockException("the lock " + znode + " could not be asked for", e);
+            lock = Answers.lockIfFree(session, znode, name);
+        } catch (GroveException e) {
+            throw new LockException("the job " + job.getName() + " is not run: " + e.getMessage(), e);
         }
+        if (lock.isEmpty()) {
+            var unused = name.inspect(session, znode);
+        }
+        return lock.map(held -> new JobLock(job, held));
     }
 
     private static final class JobLock extends AbstractSimpleLock {

@@ -2,6 +2,8 @@ package io.grove.client.spring;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.grove.client.GroveException;
+import io.grove.client.SessionState;
 import io.grove.client.recipe.DistributedLock;
 import io.grove.client.recipe.DistributedLock.Held;
 import io.grove.client.recipe.LastingClient;
@@ -10,7 +12,6 @@ import java.time.Duration;
 import java.util.ConcurrentModificationException;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -22,26 +23,31 @@ import org.springframework.integration.support.locks.ExpirableLockRegistry;
 /**
  * A Spring Integration lock registry whose locks exclude the threads of all instances. As usual in Spring Integration,
  * a lock belongs to a thread and is reentrant. {@code unlock} throws {@link ConcurrentModificationException} if the
- * session has ended meanwhile, because another instance may have held the lock.
+ * session has ended meanwhile, because another instance may have held the lock. {@code tryLock} returns false only if the
+ * lock is taken; it throws {@link GroveException} if the ensemble does not answer.
  */
 public final class GroveLockRegistry implements ExpirableLockRegistry<Lock> {
-    /**
-     * {@code tryLock()} treats the lock as held by another instance if the ensemble does not respond within this time.
-     */
-    private static final Duration RESPONSE_LIMIT = Duration.ofSeconds(10);
-
     private final LastingClient client;
     private final String path;
+    private final ApplicationName application;
     private final Map<String, ThreadLock> locks = new ConcurrentHashMap<>();
 
     /** @param path the parent znode of the locks */
     public GroveLockRegistry(LastingClient client, String path) {
+        this(client, path, new ApplicationName(""));
+    }
+
+    GroveLockRegistry(LastingClient client, String path, ApplicationName application) {
         this.client = client;
         this.path = path;
+        this.application = application;
     }
 
     @Override
     public Lock obtain(Object key) {
+        if (key.toString().isEmpty()) {
+            throw new IllegalArgumentException("the key is empty, so the lock would have no path");
+        }
         return locks.compute(URLEncoder.encode(key.toString(), UTF_8), (name, known) -> {
             ThreadLock lock = known == null ? new ThreadLock(path + "/" + name) : known;
             lock.usedNanos = System.nanoTime();
@@ -62,14 +68,14 @@ public final class GroveLockRegistry implements ExpirableLockRegistry<Lock> {
         private final String znode;
         private final ReentrantLock threads = new ReentrantLock();
         private volatile long usedNanos;
-        private @Nullable Held held;
+        private volatile @Nullable Held held;
 
         ThreadLock(String znode) {
             this.znode = znode;
         }
 
         private DistributedLock lockOfAll() {
-            return new DistributedLock(client.client(), znode);
+            return new DistributedLock(client.client(), znode).withName(application.toString());
         }
 
         private interface Attempt<E extends Exception> {
@@ -110,20 +116,28 @@ public final class GroveLockRegistry implements ExpirableLockRegistry<Lock> {
 
         @Override
         public boolean tryLock() {
-            return threads.tryLock() && complete(this::acquireIfFree);
+            return threads.tryLock() ? complete(this::acquireIfFree) : lostToAnotherThread();
         }
 
         private Optional<Held> acquireIfFree() {
-            CompletableFuture<Optional<Held>> attempt = lockOfAll().tryAcquireAsync();
-            Timers.unlessDone(attempt, RESPONSE_LIMIT, () -> attempt.complete(Optional.empty()));
-            return attempt.join();
+            return Answers.lockIfFree(client.client(), znode, application);
         }
 
         @Override
         public boolean tryLock(long time, TimeUnit unit) throws InterruptedException {
             long end = System.nanoTime() + unit.toNanos(time);
             return threads.tryLock(time, unit)
-                    && complete(() -> lockOfAll().tryAcquire(Duration.ofNanos(Math.max(0, end - System.nanoTime()))));
+                    ? complete(() -> lockOfAll().tryAcquire(Duration.ofNanos(Math.max(0, end - System.nanoTime()))))
+                    : lostToAnotherThread();
+        }
+
+        /** Returns false, unless the other thread only waits for a connection: then nobody may hold the lock. */
+        private boolean lostToAnotherThread() {
+            if (held == null && client.client().state() != SessionState.CONNECTED) {
+                // Waits for the connection, and throws its problem if there is none in time.
+                acquireIfFree().ifPresent(Held::close);
+            }
+            return false;
         }
 
         @Override

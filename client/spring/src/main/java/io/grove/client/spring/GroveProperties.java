@@ -1,15 +1,18 @@
 package io.grove.client.spring;
 
+import io.grove.client.ClientConfig;
 import io.grove.client.ClientTls;
+import io.grove.client.Root;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Settings under {@code grove}. A bean of type {@code ClientConfig} replaces them, for example to supply passwords.
+ * Settings under {@code grove}. A bean of type {@code ClientConfig} replaces all but {@code root}.
  *
  * @param servers the members' addresses, as comma-separated {@code host:port}
  * @param sessionTimeout the session timeout
@@ -22,9 +25,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 @ConfigurationProperties("grove")
 public record GroveProperties(
         String servers,
-        @DefaultValue("10s") Duration sessionTimeout,
-        @DefaultValue("/spring") String root,
-        @DefaultValue("true") boolean learnMembers,
+        Duration sessionTimeout,
+        String root,
+        boolean learnMembers,
         @Nullable Tls tls,
         @Nullable String tokenFile,
         @Nullable String zone) {
@@ -66,9 +69,18 @@ public record GroveProperties(
         }
     }
 
-    /** The constructor that Spring uses. */
+    /** The constructor that Spring uses. It accepts the servers as a list, and as comma-separated text. */
     @ConstructorBinding
-    public GroveProperties {}
+    GroveProperties(
+            @DefaultValue List<String> servers,
+            @DefaultValue("10s") Duration sessionTimeout,
+            @DefaultValue("/spring") String root,
+            @DefaultValue("true") boolean learnMembers,
+            @Nullable Tls tls,
+            @Nullable String tokenFile,
+            @Nullable String zone) {
+        this(String.join(",", servers), sessionTimeout, root, learnMembers, tls, tokenFile, zone);
+    }
 
     /** Settings without a zone. */
     public GroveProperties(
@@ -95,5 +107,29 @@ public record GroveProperties(
     /** Settings with member discovery enabled. */
     public GroveProperties(String servers, Duration sessionTimeout, String root) {
         this(servers, sessionTimeout, root, true);
+    }
+
+    /** Throws {@link SetupException} for an invalid setting. */
+    ClientConfig clientConfig() {
+        ClientConfig addressed = SetupException.check("grove.servers", () -> ClientConfig.of(servers));
+        ClientConfig timed =
+                SetupException.check("grove.session-timeout", () -> addressed.withSessionTimeout(sessionTimeout));
+        ClientConfig config = SetupException.check("grove.zone", () -> timed.withZone(zone == null ? "" : zone))
+                .withLearnMembers(learnMembers);
+        if (tokenFile != null && !tokenFile.isBlank()) {
+            config = config.withTokenFile(Path.of(tokenFile.strip()));
+        }
+        return tls == null ? config : config.withTls(SetupException.check("grove.tls", tls::files));
+    }
+
+    /** The path of a znode below the root, such as {@code /locks}. Throws {@link SetupException} for a wrong root. */
+    String path(String relative) {
+        return SetupException.check("grove.root", () -> root.isEmpty() ? Root.NONE : new Root(root))
+                .whole(relative);
+    }
+
+    String electionPath(String election) {
+        return SetupException.check(
+                "the name in @LeaderOnly(\"" + election + "\")", () -> path("/leaders/" + election));
     }
 }

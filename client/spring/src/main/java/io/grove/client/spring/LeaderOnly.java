@@ -8,7 +8,11 @@ import java.lang.annotation.Target;
 
 /**
  * Marks a bean method, such as a scheduled job, that runs only in the instance that is the elected leader. In other
- * instances, and while leadership is uncertain, calls return immediately. The method must return {@code void}.
+ * instances, and while leadership is uncertain, calls return immediately. Startup waits for the election's first
+ * answer, for at most 10 s. {@link CurrentLeadership} gives the method its fencing token.
+ *
+ * <p>A proxy makes the check, so calls from within the same bean are not checked. The application does not start if the
+ * proxy cannot intercept the method, or if the method does not return {@code void}.
  */
 @Documented
 @Target(ElementType.METHOD)

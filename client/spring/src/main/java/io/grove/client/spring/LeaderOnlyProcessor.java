@@ -1,61 +1,113 @@
 package io.grove.client.spring;
 
-import io.grove.client.recipe.LastingClient;
+import io.grove.client.recipe.LeaderElection.Leadership;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
-import org.springframework.core.MethodIntrospector;
-import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.beans.factory.FactoryBean;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
-/** Adds a leadership check to {@link LeaderOnly} methods, and campaigns in their elections. */
-final class LeaderOnlyProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor {
+/**
+ * Adds a leadership check to {@link LeaderOnly} methods, and campaigns in their elections. If a method would run
+ * without the check, the application does not start.
+ */
+final class LeaderOnlyProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor
+        implements SmartInitializingSingleton {
     private static final long serialVersionUID = 1;
 
-    private final transient Supplier<LastingClient> client;
-    private final transient Supplier<String> root;
-    private final transient Map<String, Candidacy> candidacies = new ConcurrentHashMap<>();
+    /** Spring's test framework has this bean if a test replaces beans by mocks, which it does not post-process. */
+    private static final String TEST_OVERRIDES =
+            "org.springframework.test.context.bean.override.internalBeanOverrideRegistry";
 
-    /** The client and the root are resolved only if a bean has such a method. */
-    LeaderOnlyProcessor(Supplier<LastingClient> client, Supplier<String> root) {
-        this.client = client;
-        this.root = root;
+    private final transient ConfigurableListableBeanFactory beans;
+    private final transient Function<String, Candidacy> campaign;
+    private final transient Map<String, Candidacy> candidacies = new ConcurrentHashMap<>();
+    private final transient Set<String> guardedBeans = ConcurrentHashMap.newKeySet();
+
+    /** @param campaign joins the election with this name; it is called only if a bean has such a method */
+    LeaderOnlyProcessor(ConfigurableListableBeanFactory beans, Function<String, Candidacy> campaign) {
+        this.beans = beans;
+        this.campaign = campaign;
         this.advisor = new DefaultPointcutAdvisor(
                 new AnnotationMatchingPointcut(null, LeaderOnly.class, true), (MethodInterceptor) this::invoke);
+        // Processors that register listeners and jobs run last, and must get the proxy instead of the bean.
+        setOrder(LOWEST_PRECEDENCE - 1);
     }
 
-    /** Campaigns immediately, so that there is a leader by the time a method is first called. */
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
-        MethodIntrospector.selectMethods(AopUtils.getTargetClass(bean), (MethodIntrospector.MetadataLookup<LeaderOnly>)
-                        method -> AnnotatedElementUtils.findMergedAnnotation(method, LeaderOnly.class))
-                .forEach((method, leaderOnly) -> {
-                    requireVoid(method);
-                    candidacy(leaderOnly);
-                });
-        return super.postProcessAfterInitialization(bean, name);
+        List<LeaderOnlyMethod> methods = LeaderOnlyMethod.of(name, bean);
+        methods.forEach(method -> require(method, method.obstacle(beans)));
+        Object proxy = super.postProcessAfterInitialization(bean, name);
+        for (LeaderOnlyMethod method : methods) {
+            if (!(proxy instanceof Advised advised && advised.indexOf(Objects.requireNonNull(advisor)) >= 0)) {
+                throw method.unenforceable("the bean already has a proxy that accepts no further checks");
+            }
+            require(method, method.obstacleIn(proxy));
+            guardedBeans.add(name);
+            candidacy(method.election());
+        }
+        return proxy;
     }
 
-    private static void requireVoid(Method method) {
-        if (method.getReturnType() != void.class) {
-            throw new IllegalStateException("a method with @LeaderOnly returns nothing, unlike " + method);
+    /** Checks the beans that this processor has not seen, and waits for the elections before any job is scheduled. */
+    @Override
+    public void afterSingletonsInstantiated() {
+        for (LeaderOnlyMethod method : LeaderOnlyMethod.ofAll(beans)) {
+            require(method, method.obstacle(beans));
+            if (hasBypassedThisProcessor(method.bean())) {
+                throw method.unenforceable("the bean " + method.bean() + " was registered as an instance, or created"
+                        + " before the post-processors, for example because one of them depends on it");
+            }
+        }
+        candidacies.values().forEach(Candidacy::requireUsable);
+    }
+
+    private boolean hasBypassedThisProcessor(String bean) {
+        Object singleton = beans.getSingleton(bean);
+        return singleton != null
+                && !(singleton instanceof FactoryBean)
+                && !guardedBeans.contains(bean)
+                && !beans.containsBean(TEST_OVERRIDES);
+    }
+
+    private static void require(LeaderOnlyMethod method, Optional<String> obstacle) {
+        if (obstacle.isPresent()) {
+            throw method.unenforceable(obstacle.get());
         }
     }
 
-    private Candidacy candidacy(LeaderOnly leaderOnly) {
-        return candidacies.computeIfAbsent(
-                leaderOnly.value(), name -> new Candidacy(client.get(), root.get() + "/leaders/" + name, "spring"));
+    private Candidacy candidacy(String election) {
+        return candidacies.computeIfAbsent(election, campaign);
     }
 
     private @Nullable Object invoke(MethodInvocation call) throws Throwable {
-        LeaderOnly leaderOnly = AnnotatedElementUtils.findMergedAnnotation(call.getMethod(), LeaderOnly.class);
-        return leaderOnly == null || candidacy(leaderOnly).leads() ? call.proceed() : null;
+        Optional<Leadership> leadership = candidacy(annotation(call).value()).leadership();
+        return leadership.isPresent() ? CurrentLeadership.proceed(call, leadership.get()) : null;
+    }
+
+    /** A proxy of interfaces reports the interface's method, while the annotation is usually on the implementation. */
+    private static LeaderOnly annotation(MethodInvocation call) {
+        Object target = call.getThis();
+        Method called = call.getMethod();
+        Method implementation =
+                target == null ? called : AopUtils.getMostSpecificMethod(called, AopUtils.getTargetClass(target));
+        return Optional.ofNullable(LeaderOnlyMethod.annotation(implementation))
+                .or(() -> Optional.ofNullable(LeaderOnlyMethod.annotation(called)))
+                .orElseThrow();
     }
 }

@@ -1,0 +1,42 @@
+package io.grove.client.spring;
+
+import io.grove.client.Credential;
+import io.grove.client.internal.CredentialLines;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+
+/**
+ * The settings for credentials, in the formats of the command line. They are separate from {@link GroveProperties},
+ * which applications may log.
+ *
+ * @param auth a credential, such as {@code digest:billing:SECRET}; null for none
+ * @param authFile a file with one credential per line; null for none
+ */
+@ConfigurationProperties("grove")
+record CredentialProperties(@Nullable String auth, @Nullable String authFile) {
+    private static final Logger LOG = LoggerFactory.getLogger(CredentialProperties.class);
+
+    /** The credentials of both settings. Throws {@link SetupException} if one is invalid. */
+    List<Credential> credentials() {
+        List<Credential> all = new ArrayList<>();
+        if (auth != null && !auth.isBlank()) {
+            all.add(SetupException.check("grove.auth", () -> Credential.parse(auth.strip())));
+        }
+        if (authFile != null && !authFile.isBlank()) {
+            all.addAll(SetupException.check(
+                    "grove.auth-file", () -> CredentialLines.read(Path.of(authFile.strip()), LOG::warn)));
+        }
+        return List.copyOf(all);
+    }
+
+    /** Omits the secret. */
+    @Override
+    public String toString() {
+        return "CredentialProperties[authFile=" + authFile + "]";
+    }
+}

@@ -1,0 +1,66 @@
+package io.grove.client.spring;
+
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+
+/**
+ * Keeps a mistake in the settings from going unnoticed. Without {@code grove.servers} nothing enforces
+ * {@link LeaderOnly}, so an application that has such methods and any other setting does not start. One without
+ * settings gets a warning for each method.
+ */
+final class SetupCheck implements BeanPostProcessor, SmartInitializingSingleton {
+    private static final Logger LOG = LoggerFactory.getLogger(SetupCheck.class);
+
+    private final ConfigurableListableBeanFactory beans;
+    private final boolean lacksServers;
+    private final List<String> present;
+    private final Set<String> reported = ConcurrentHashMap.newKeySet();
+
+    /** Throws {@link SetupException} for a misspelled setting. */
+    SetupCheck(ConfigurableListableBeanFactory beans, Settings settings) {
+        this.beans = beans;
+        this.lacksServers = !settings.isOff() && !settings.isOn();
+        this.present = settings.present();
+        if (!settings.isOff()) {
+            settings.rejectMisspellings();
+            settings.unknown()
+                    .forEach(name -> LOG.warn(
+                            "event=unknown_setting name={}: the starter ignores it, and knows {}",
+                            name,
+                            String.join(", ", Settings.KNOWN)));
+        }
+    }
+
+    /** Runs before the bean's own initialization, which may already call the method. */
+    @Override
+    public Object postProcessBeforeInitialization(Object bean, String name) {
+        if (lacksServers) {
+            LeaderOnlyMethod.of(name, bean).forEach(this::report);
+        }
+        return bean;
+    }
+
+    @Override
+    public void afterSingletonsInstantiated() {
+        if (lacksServers) {
+            LeaderOnlyMethod.ofAll(beans).forEach(this::report);
+        }
+    }
+
+    private void report(LeaderOnlyMethod method) {
+        String remedy = "set grove.servers, or set grove.enabled=false to run such methods on every instance";
+        if (!present.isEmpty()) {
+            throw method.unenforceable(
+                    "the application sets " + String.join(", ", present) + ", but not grove.servers; " + remedy);
+        }
+        if (reported.add(method.toString())) {
+            LOG.warn("event=leader_only_not_enforced method={}: it runs on every instance; {}", method, remedy);
+        }
+    }
+}
