@@ -81,7 +81,8 @@ class RequestedElectionTest {
 
         links.resumeAll();
 
-        await().atMost(TestGroup.LIMIT).until(() -> group.awaitLeader().node.status().term() > term);
+        await().atMost(TestGroup.LIMIT)
+                .until(() -> group.awaitLeader().node.status().term() > term);
         assertThat(group.term()).isEqualTo(term + 1);
         assertThat(successor.leads()).isTrue();
     }
