@@ -196,7 +196,8 @@ final class StarterMistakes {
         return application.getBean(LockProvider.class).lock(job).isPresent() ? null : "taken";
     }
 
-    private static String errorOfCreate(Case one, ConfigurableApplicationContext application) {
+    private static String errorOfCreate(Case one, ConfigurableApplicationContext application)
+            throws InterruptedException {
         ClientConfig config = application.getBean(ClientConfig.class).withRequestTimeout(TIMEOUT);
         try (GroveClient client = Grove.connect(config)) {
             client.blocking().create(one.path(), new byte[0]);

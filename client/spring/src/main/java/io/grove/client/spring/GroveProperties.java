@@ -129,6 +129,9 @@ public record GroveProperties(
     }
 
     String electionPath(String election) {
+        if (election.isEmpty()) {
+            throw new SetupException("the name in @LeaderOnly is empty, so the election would have no path");
+        }
         return SetupException.check(
                 "the name in @LeaderOnly(\"" + election + "\")", () -> path("/leaders/" + election));
     }

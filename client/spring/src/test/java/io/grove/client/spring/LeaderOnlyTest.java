@@ -181,7 +181,7 @@ class LeaderOnlyTest {
         "InitMethod, true, initialization",
         "OutsideTheInterface, false, only the methods of its interfaces",
         "EarlyBean, true, before the post-processors",
-        "UnnamedElection, true, @LeaderOnly(\"\") is invalid"
+        "UnnamedElection, true, the name in @LeaderOnly is empty"
     })
     void anAnnotationThatCannotBeEnforcedStopsTheApplication(String name, boolean proxiesClasses, String message)
             throws Exception {
