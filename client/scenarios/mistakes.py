@@ -72,7 +72,7 @@ def start_servers(stack: contextlib.ExitStack, launcher: str) -> dict[str, str]:
     secure_process = stack.enter_context(ensemble(launcher, folder / "secure", "--secure"))
     plain, secure = ports(plain_process), ports(secure_process)
     create_private_znode(plain["client"])
-    (folder / "token").write_text("not-a-token\n")
+    (folder / "token").write_text("e30.e30.c2ln\n")  # It has the form of a JWT, so that clients send it.
     certificates = folder / "secure" / "certs"
     return {
         **{name: f"{HOST}:{plain[name]}" for name in ("peer", "raft", "admin", "zookeeper")},
