@@ -11,6 +11,8 @@ export default defineConfig(
     languageOptions: { parserOptions: { projectService: true, tsconfigRootDir: import.meta.dirname } },
     rules: {
       "@typescript-eslint/explicit-module-boundary-types": "error",
+      // Public calls check their `arguments`; a rest parameter would let TypeScript callers pass extra ones.
+      "prefer-rest-params": "off",
       // Numbers in template literals format as expected.
       "@typescript-eslint/restrict-template-expressions": ["error", { allowNumber: true }],
       // The application chooses a signal's abort reason.

@@ -2,6 +2,7 @@ import { lookup } from "node:dns";
 import type { LookupFunction } from "node:net";
 
 import { rejected } from "./model.js";
+import { quote } from "./secrets.js";
 
 const ADDRESS = /^(\[[0-9a-fA-F:.]+\]|[\p{L}\p{N}._-]+):([0-9]{1,5})$/u;
 /** Matches loopback and wildcard hosts, as a URL or the resolver normalizes them. */
@@ -13,15 +14,19 @@ export function isAddress(text: string): boolean {
   return port >= 1 && port <= 65_535 && URL.canParse(`http://${text}`);
 }
 
-/** Returns the addresses of members, each once. */
-export function addressesOf(addresses: readonly string[]): string[] {
+/** Returns the addresses of members, each once. With `mayHaveCredentials`, an error does not show the address. */
+export function addressesOf(addresses: readonly string[], mayHaveCredentials: boolean): string[] {
   for (const address of addresses) {
     if (!isAddress(address)) {
-      throw rejected(`the address ${JSON.stringify(address)} is not host:port`);
+      throw rejected(
+        mayHaveCredentials
+          ? "an address must be host:port only; pass credentials as options, such as user and password"
+          : `the address ${quote(address)} is not host:port`,
+      );
     }
   }
   if (addresses.length === 0) {
-    throw rejected("no member address is given");
+    throw rejected("no member address is given; expected host:port");
   }
   return [...new Set(addresses)];
 }

@@ -1,9 +1,11 @@
+import { checkCall, FUNCTION, optional, PATH } from "./arguments.js";
 import type { Calls } from "./calls.js";
 import { ClosedError, unlessMissing } from "./errors.js";
 import { ExistsRequest } from "./generated/grove/v1/tree.js";
 import { Listeners } from "./listeners.js";
-import { parentOf, statOf, withJson, type Stat } from "./model.js";
+import { parentOf, rejected, statOf, withJson, type Stat } from "./model.js";
 import { scanPages } from "./pages.js";
+import { quote } from "./secrets.js";
 import type { State } from "./states.js";
 import { abortable, isTransient, Backoff, sharedController } from "./waiting.js";
 import type { Change, Watch } from "./watch.js";
@@ -72,14 +74,18 @@ export class TreeCache implements AsyncDisposable {
     return this.#isFollowing && this.#client.isConnected && !this.#end.signal.aborted;
   }
 
-  /** Returns a znode by its path. Like all reads, it throws when the cache or its client has ended. */
+  /** Returns a znode by its full path. Like all reads, it throws when the cache or its client has ended. */
   get(path: string): CachedZnode | undefined {
+    checkCall("get", arguments, { path: PATH });
+    this.#checkInside(path);
     return this.#content().get(path);
   }
 
   /** Returns the children of a znode, by default those of the top znode, sorted by path. */
   children(path: string = this.#path): CachedZnode[] {
+    checkCall("children", arguments, { path: optional(PATH) });
     const start = `${parentOf(path)}/`;
+    this.#checkInside(parentOf(path) || "/");
     const isChild = ({ path }: CachedZnode): boolean =>
       path.length > start.length && path.startsWith(start) && !path.includes("/", start.length);
     return byPath([...this.#content().values()].filter(isChild));
@@ -87,6 +93,7 @@ export class TreeCache implements AsyncDisposable {
 
   /** Returns all znodes, sorted by path. */
   all(): CachedZnode[] {
+    checkCall("all", arguments, {});
     return byPath([...this.#content().values()]);
   }
 
@@ -95,6 +102,7 @@ export class TreeCache implements AsyncDisposable {
    * succession may be coalesced. The listener's failures are logged. Returns a function that removes the listener.
    */
   onChange(listener: (changes: readonly CacheChange[]) => unknown): () => void {
+    checkCall("onChange", arguments, { listener: FUNCTION });
     return this.#listeners.add(listener);
   }
 
@@ -108,6 +116,14 @@ export class TreeCache implements AsyncDisposable {
   [Symbol.asyncDispose](): Promise<void> {
     this.close();
     return Promise.resolve();
+  }
+
+  /** Rejects a path about which the cache knows nothing, so that its znode does not appear to be missing. */
+  #checkInside(path: string): void {
+    const isBelow = path.startsWith(this.#path === "/" ? "/" : `${this.#path}/`) && !path.endsWith("/");
+    if (!isBelow && path !== this.#path) {
+      throw rejected(`${quote(path)} is not a path in the cached subtree ${this.#path}`, { path });
+    }
   }
 
   #content(): ReadonlyMap<string, CachedZnode> {

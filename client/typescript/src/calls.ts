@@ -1,3 +1,4 @@
+import { checkCall, DATA, FUNCTION, INTEGER, optional, OPTIONAL_DATA, optionsOf, PATH } from "./arguments.js";
 import { readAll, type ReadResult } from "./batch.js";
 import type { Response } from "./generated/grove/v1/session.js";
 import { ExistsRequest, GetRequest, ListEphemeralsRequest, ListQuotasRequest } from "./generated/grove/v1/tree.js";
@@ -31,14 +32,46 @@ import type {
 } from "./model.js";
 import * as operations from "./operations.js";
 import type { Condition, Operation } from "./operations.js";
-import { childPages, children, pages, selectionOf, subtree, type ListOptions, type ScanOptions } from "./pages.js";
+import {
+  ACL,
+  CALL,
+  CALL_OPTIONS,
+  CONDITION,
+  CREATE,
+  DELTA,
+  OPERATIONS,
+  QUOTA,
+  READ_OPTIONS,
+  READS,
+} from "./options.js";
+import {
+  childPages,
+  children,
+  LIST_OPTIONS,
+  pages,
+  SCAN_OPTIONS,
+  selectionOf,
+  subtree,
+  type ListOptions,
+  type ScanOptions,
+} from "./pages.js";
 import type { Read } from "./reads.js";
 import { sendRequest, timeoutError, type Channel } from "./requests.js";
 import type { Session } from "./session.js";
 import type { State } from "./states.js";
 import { onAbort } from "./waiting.js";
-import { watchOf, type Watch, type WatchOptions } from "./watch.js";
+import { WATCH_OPTIONS, watchOf, type Watch, type WatchOptions } from "./watch.js";
 import type { Operation as SessionOperation } from "./window.js";
+
+const CREATE_OPTIONS = optionsOf<CreateOptions & CallOptions>({ ...CREATE, ...CALL });
+const WRITE_OPTIONS = optionsOf<Condition & CallOptions>({ ...CONDITION, ...CALL });
+const SET_ACL_OPTIONS = optionsOf<NonNullable<Parameters<Calls["setAcl"]>[2]>>({ aversion: INTEGER, ...CALL });
+const OPTIONAL_PATH = optional(PATH);
+
+/** Returns the condition among a call's options. */
+function conditionIn({ version, mzxid }: Condition): Required<Condition> {
+  return { version, mzxid };
+}
 
 /** The session operations on which recipes are built. `Client` opens the session and adds the recipes. */
 export class Calls implements AsyncDisposable {
@@ -62,6 +95,7 @@ export class Calls implements AsyncDisposable {
    * error; no socket and no timer is left then. May be called repeatedly.
    */
   async close(options: CallOptions = {}): Promise<void> {
+    checkCall("close", arguments, { options: CALL_OPTIONS });
     const limit = this.#session.lease.timeoutMs;
     await this.channel.connection.close(Math.min(limit, (this.channel.timeoutMs ?? limit) * 0.9), options.signal);
   }
@@ -90,6 +124,7 @@ export class Calls implements AsyncDisposable {
    * Calls the listener with each later state. The listener's failures are logged. Returns a function that removes it.
    */
   onState(listener: (state: State) => unknown): () => void {
+    checkCall("onState", arguments, { listener: FUNCTION });
     return this.channel.connection.states.listeners.add(listener);
   }
 
@@ -110,27 +145,34 @@ export class Calls implements AsyncDisposable {
 
   /** Creates a znode. Fails with `NodeExistsError`, or with `NoNodeError` when the parent is missing. */
   async create(path: string, data?: Data, options: CreateOptions & CallOptions = {}): Promise<Created> {
-    return this.#write(operations.create(path, data, options), options);
+    checkCall("create", arguments, { path: PATH, data: OPTIONAL_DATA, options: CREATE_OPTIONS });
+    const { mode, parents, ifExists, acl, ttlMs } = options;
+    const creation: Required<CreateOptions> = { mode, parents, ifExists, acl, ttlMs };
+    return this.#write(operations.create(path, data, creation), options);
   }
 
   /** Sets the data of a znode. With a condition, fails with `BadVersionError` when the condition does not hold. */
   async set(path: string, data: Data, options: Condition & CallOptions = {}): Promise<Stat> {
-    return this.#write(operations.set(path, data, options), options);
+    checkCall("set", arguments, { path: PATH, data: DATA, options: WRITE_OPTIONS });
+    return this.#write(operations.set(path, data, conditionIn(options)), options);
   }
 
   /** Adds to the number in an existing znode, in one write. Before feature level 2 it fails with `UNIMPLEMENTED`. */
   async add(path: string, delta: bigint | number, options: CallOptions = {}): Promise<Added> {
+    checkCall("add", arguments, { path: PATH, delta: DELTA, options: CALL_OPTIONS });
     return this.#write(operations.add(path, delta), options);
   }
 
   /** Deletes a znode without children. */
   async delete(path: string, options: Condition & CallOptions = {}): Promise<void> {
-    return this.#write(operations.delete(path, options), options);
+    checkCall("delete", arguments, { path: PATH, options: WRITE_OPTIONS });
+    return this.#write(operations.delete(path, conditionIn(options)), options);
   }
 
   /** Deletes a znode with all descendants, at most 10,000, atomically; returns the number of deleted znodes. */
   async deleteTree(path: string, options: Condition & CallOptions = {}): Promise<number> {
-    return this.#write(operations.deleteTree(path, options), options);
+    checkCall("deleteTree", arguments, { path: PATH, options: WRITE_OPTIONS });
+    return this.#write(operations.deleteTree(path, conditionIn(options)), options);
   }
 
   /**
@@ -141,6 +183,7 @@ export class Calls implements AsyncDisposable {
     commit: readonly [...{ [I in keyof T]: Operation<T[I]> }],
     options: CallOptions = {},
   ): Promise<T> {
+    checkCall("commit", arguments, { operations: OPERATIONS, options: CALL_OPTIONS });
     const list: readonly Operation<unknown>[] = [...commit];
     const value = { operations: list.map(({ request }) => ({ operation: request })) };
     const { result } = await this.#ask({ $case: "commit", value }, options);
@@ -156,11 +199,13 @@ export class Calls implements AsyncDisposable {
     batch: readonly [...{ [I in keyof T]: Read<T[I]> }],
     options: ReadOptions = {},
   ): Promise<{ [I in keyof T]: ReadResult<T[I]> }> {
+    checkCall("batchRead", arguments, { reads: READS, options: READ_OPTIONS });
     return (await readAll(this.channel, [...batch], options)) as { [I in keyof T]: ReadResult<T[I]> };
   }
 
   /** Reads a znode. */
   async get(path: string, options: ReadOptions = {}): Promise<Znode> {
+    checkCall("get", arguments, { path: PATH, options: READ_OPTIONS });
     const value = GetRequest.fromPartial({ path: text(path), read: readOf(options) });
     const { result } = await this.#ask({ $case: "get", value }, options);
     return znodeOf(valueOf(result, "get"));
@@ -168,6 +213,7 @@ export class Calls implements AsyncDisposable {
 
   /** Returns the metadata of a znode, or undefined when it does not exist. */
   async exists(path: string, options: ReadOptions = {}): Promise<Stat | undefined> {
+    checkCall("exists", arguments, { path: PATH, options: READ_OPTIONS });
     const value = ExistsRequest.fromPartial({ path: text(path), read: readOf(options) });
     const { result } = await this.#ask({ $case: "exists", value }, options);
     const { stat } = valueOf(result, "exists");
@@ -176,6 +222,7 @@ export class Calls implements AsyncDisposable {
 
   /** Returns the names of all children, sorted, from one state. */
   async children(path: string, options: ReadOptions = {}): Promise<string[]> {
+    checkCall("children", arguments, { path: PATH, options: READ_OPTIONS });
     const names: string[] = [];
     for await (const { page } of childPages(this.channel, path, { read: readOf(options) }, options.signal)) {
       names.push(...page.names);
@@ -185,17 +232,20 @@ export class Calls implements AsyncDisposable {
 
   /** Reads selected children with their data and metadata, from one state, page by page as the loop advances. */
   list(path: string, options: ListOptions = {}): AsyncGenerator<ScannedZnode, void, undefined> {
+    checkCall("list", arguments, { path: PATH, options: LIST_OPTIONS });
     return children(this.channel, path, selectionOf(options), options.signal);
   }
 
   /** Reads a znode and its descendants in their state at one zxid: parents before children, children sorted. */
   scan(path: string, options: ScanOptions = {}): AsyncGenerator<ScannedZnode, void, undefined> {
+    checkCall("scan", arguments, { path: PATH, options: SCAN_OPTIONS });
     const { depth, withData, consistency, minZxid, atZxid, signal } = options; // Copied now; the generator runs later.
     return subtree(this.channel, path, { depth, withData, consistency, minZxid, atZxid, signal });
   }
 
   /** Returns the number of all descendants. */
   async countDescendants(path: string, options: ReadOptions = {}): Promise<number> {
+    checkCall("countDescendants", arguments, { path: PATH, options: READ_OPTIONS });
     const value = { path: text(path), read: readOf(options) };
     const { result } = await this.#ask({ $case: "countDescendants", value }, options);
     return Number(valueOf(result, "countDescendants").descendants);
@@ -203,6 +253,7 @@ export class Calls implements AsyncDisposable {
 
   /** Returns the paths of this session's ephemerals at or below a path, sorted. */
   async ephemerals(path = "/", options: ReadOptions = {}): Promise<string[]> {
+    checkCall("ephemerals", arguments, { path: OPTIONAL_PATH, options: READ_OPTIONS });
     const value = ListEphemeralsRequest.fromPartial({ path: text(path), read: readOf(options) });
     const paths: string[] = [];
     for await (const { page } of pages(this.channel, "listEphemerals", value, options.signal)) {
@@ -213,16 +264,19 @@ export class Calls implements AsyncDisposable {
 
   /** Returns this client's identities, as the member sees them. */
   async whoAmI(options: CallOptions = {}): Promise<Pick<AclEntry, "scheme" | "id">[]> {
+    checkCall("whoAmI", arguments, { options: CALL_OPTIONS });
     return valueOf((await this.#ask({ $case: "whoAmI", value: {} }, options)).result, "whoAmI").identities;
   }
 
   /** Makes the member catch up with all acknowledged writes; returns the zxid of its state. */
   async sync(options: CallOptions = {}): Promise<bigint> {
+    checkCall("sync", arguments, { options: CALL_OPTIONS });
     return (await this.#ask({ $case: "sync", value: {} }, options)).zxid;
   }
 
   /** Returns the ACL of a znode. */
   async getAcl(path: string, options: ReadOptions = {}): Promise<AclEntry[]> {
+    checkCall("getAcl", arguments, { path: PATH, options: READ_OPTIONS });
     const value = { path: text(path), read: readOf(options) };
     const { result } = await this.#ask({ $case: "getAcl", value }, options);
     return aclEntriesOf(valueOf(result, "getAcl").acl);
@@ -234,6 +288,7 @@ export class Calls implements AsyncDisposable {
     acl: readonly AclEntry[],
     options: CallOptions & { readonly aversion?: number | undefined } = {},
   ): Promise<Stat> {
+    checkCall("setAcl", arguments, { path: PATH, acl: ACL, options: SET_ACL_OPTIONS });
     const value = { path: text(path), acl: aclOf(acl), expectedAversion: int64(options.aversion) };
     const { result } = await this.#ask({ $case: "setAcl", value }, options);
     return statOf(valueOf(result, "setAcl").stat);
@@ -241,6 +296,7 @@ export class Calls implements AsyncDisposable {
 
   /** Returns the quota of a path and its usage. Fails with `NoNodeError` when it has none. */
   async getQuota(path: string, options: ReadOptions = {}): Promise<QuotaUsage> {
+    checkCall("getQuota", arguments, { path: PATH, options: READ_OPTIONS });
     const { result } = await this.#ask(
       { $case: "getQuota", value: { path: text(path), read: readOf(options) } },
       options,
@@ -250,6 +306,7 @@ export class Calls implements AsyncDisposable {
 
   /** Returns the quotas at or below a path, by their paths. */
   async listQuotas(path = "/", options: ReadOptions = {}): Promise<Map<string, QuotaUsage>> {
+    checkCall("listQuotas", arguments, { path: OPTIONAL_PATH, options: READ_OPTIONS });
     const value = ListQuotasRequest.fromPartial({ path: text(path), read: readOf(options) });
     const quotas = new Map<string, QuotaUsage>();
     for await (const { page } of pages(this.channel, "listQuotas", value, options.signal)) {
@@ -260,6 +317,7 @@ export class Calls implements AsyncDisposable {
 
   /** Sets the quota of a path, which need not exist; without any limit, removes it. For administrators. */
   async setQuota(path: string, quota: Quota, options: CallOptions = {}): Promise<void> {
+    checkCall("setQuota", arguments, { path: PATH, quota: QUOTA, options: CALL_OPTIONS });
     await this.#ask({ $case: "setQuota", value: { path: text(path), quota: quotaOf(quota) } }, options);
   }
 
@@ -268,6 +326,7 @@ export class Calls implements AsyncDisposable {
    * delivered; a `resync` replaces changes that the member no longer has.
    */
   watch(path: string, options: WatchOptions = {}): Watch {
+    checkCall("watch", arguments, { path: PATH, options: WATCH_OPTIONS });
     const { connection, session } = this.channel;
     session?.ended.throwIfAborted();
     return connection.watches.add(watchOf(path, options), connection.lastZxid, options.signal, session !== undefined);

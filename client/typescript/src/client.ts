@@ -1,18 +1,20 @@
+import { checkCall, OPTIONAL_DATA, PATH } from "./arguments.js";
 import { TreeCache } from "./cache.js";
 import { Calls } from "./calls.js";
 import { Claim } from "./claim.js";
 import { Connection } from "./connection.js";
-import { contend, tryContend, type LockOptions } from "./contend.js";
+import { contend, LOCK_OPTIONS, tryContend, type LockOptions } from "./contend.js";
 import { Counter } from "./counter.js";
 import { Election } from "./election.js";
-import { keep, recreateAll, type KeepOptions } from "./ephemerals.js";
+import { keep, KEEP_OPTIONS, recreateAll, type KeepOptions } from "./ephemerals.js";
 import { RequestTimeoutError, withCaller } from "./errors.js";
 import { Group } from "./group.js";
 import type { Held } from "./held.js";
 import { Kept } from "./kept.js";
-import { ReadWriteLock, Semaphore } from "./locks.js";
-import { parentOf, type CallOptions, type Created, type Data } from "./model.js";
-import { settingsOf, type ClientOptions, type Settings } from "./settings.js";
+import { PERMITS, ReadWriteLock, Semaphore } from "./locks.js";
+import { parentOf, rejected, type CallOptions, type Created, type Data } from "./model.js";
+import { CALL_OPTIONS } from "./options.js";
+import { CLIENT_OPTIONS, SERVERS, settingsOf, type ClientOptions, type Settings } from "./settings.js";
 import { waitFor } from "./waiting.js";
 
 /**
@@ -24,7 +26,11 @@ import { waitFor } from "./waiting.js";
  * Zxids, session ids, fencing tokens and counters are `bigint`; all other numbers are `number`.
  */
 export class Client extends Calls {
-  private constructor(connection: Connection, { requestTimeoutMs: timeoutMs, traceContext, continues }: Settings) {
+  private constructor(connection: Connection, settings: Settings) {
+    if (!(connection instanceof Connection)) {
+      throw rejected("a client has no public constructor; use await Client.connect(servers, options)");
+    }
+    const { requestTimeoutMs: timeoutMs, traceContext, continues } = settings;
     super({ connection, kept: new Kept(continues), trace: traceContext, timeoutMs, session: undefined });
     connection.renewed = () => recreateAll(this);
   }
@@ -34,6 +40,7 @@ export class Client extends Calls {
    * `RequestTimeoutError` when no member opens it in time.
    */
   static async connect(servers: string | readonly string[], options: ClientOptions = {}): Promise<Client> {
+    checkCall("connect", arguments, { servers: SERVERS, options: CLIENT_OPTIONS });
     const { signal } = options;
     const settings = settingsOf(servers, options);
     signal?.throwIfAborted();
@@ -54,16 +61,19 @@ export class Client extends Calls {
    * recreates it, with the data that this client has last written, until this client deletes it. Fails like `create`.
    */
   async keepEphemeral(path: string, data?: Data, options: KeepOptions = {}): Promise<Created> {
+    checkCall("keepEphemeral", arguments, { path: PATH, data: OPTIONAL_DATA, options: KEEP_OPTIONS });
     return keep(this, path, data, options);
   }
 
   /** Reads a subtree, which need not exist, into a cache that follows it until it is closed. */
   async cache(path: string, options: CallOptions = {}): Promise<TreeCache> {
+    checkCall("cache", arguments, { path: PATH, options: CALL_OPTIONS });
     return TreeCache.load(this, path, options.signal);
   }
 
   /** Returns the counter at this path. */
   counter(path: string): Counter {
+    checkCall("counter", arguments, { path: PATH });
     return new Counter(this, path);
   }
 
@@ -73,31 +83,37 @@ export class Client extends Calls {
    * path is in use as an election or a semaphore.
    */
   async lock(path: string, options: LockOptions = {}): Promise<Held> {
+    checkCall("lock", arguments, { path: PATH, options: LOCK_OPTIONS });
     return contend(this, parentOf(path), new Claim("lock", options.naming), options.signal);
   }
 
   /** Takes the lock at this path if it is free; returns undefined otherwise. */
   async tryLock(path: string, options: LockOptions = {}): Promise<Held | undefined> {
+    checkCall("tryLock", arguments, { path: PATH, options: LOCK_OPTIONS });
     return tryContend(this, parentOf(path), new Claim("lock", options.naming), options.signal);
   }
 
   /** Returns the read-write lock at this path. */
   readWriteLock(path: string): ReadWriteLock {
+    checkCall("readWriteLock", arguments, { path: PATH });
     return new ReadWriteLock(this, path);
   }
 
   /** Returns the semaphore at this path, with 1 to 1,000 permits. */
   semaphore(path: string, permits: number): Semaphore {
+    checkCall("semaphore", arguments, { path: PATH, permits: PERMITS });
     return new Semaphore(this, path, permits);
   }
 
   /** Returns the election at this path. */
   election(path: string): Election {
+    checkCall("election", arguments, { path: PATH });
     return new Election(this, path);
   }
 
   /** Returns the group at this path. */
   group(path: string): Group {
+    checkCall("group", arguments, { path: PATH });
     return new Group(this, path);
   }
 }

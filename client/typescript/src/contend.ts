@@ -1,3 +1,4 @@
+import { CHOICE, optionsOf } from "./arguments.js";
 import type { Calls } from "./calls.js";
 import type { Claim, Naming } from "./claim.js";
 import { Contenders } from "./contenders.js";
@@ -7,6 +8,7 @@ import type { Response } from "./generated/grove/v1/session.js";
 import { Held, stillExists } from "./held.js";
 import { statOf, valueOf, type CallOptions, type Created, type Data } from "./model.js";
 import * as operations from "./operations.js";
+import { CALL } from "./options.js";
 import type { TurnWatch } from "./turn.js";
 import { abortable, withRetries, pause } from "./waiting.js";
 
@@ -17,6 +19,9 @@ export interface LockOptions extends CallOptions {
   /** `grove` by default. With any naming, this contender waits for earlier contenders of Grove, Curator and kazoo. */
   readonly naming?: Naming | undefined;
 }
+
+/** @internal */
+export const LOCK_OPTIONS = optionsOf<LockOptions>({ naming: CHOICE, ...CALL });
 
 /** Joins the queue at this path, and waits for the lock as long as the current session lives. @internal */
 export async function contend(

@@ -1,6 +1,8 @@
+import { checkCall, optional } from "./arguments.js";
 import type { Calls } from "./calls.js";
 import { BadArgumentsError, GroveError, unlessMissing } from "./errors.js";
 import { rejected, signed64, text, type CallOptions, type ReadOptions } from "./model.js";
+import { CALL_OPTIONS, DELTA, READ_OPTIONS } from "./options.js";
 
 /** Matches the number formats that members accept. `Counter` also allows any white space around the number. */
 const NUMBER = /^([+-]?[0-9]{1,64})?$/;
@@ -20,7 +22,9 @@ export class Counter {
    * Adds to the number, and returns the sum. The first addition creates the znode and its parents. Fails with
    * `BadArgumentsError` when the data is not a number, or the sum is out of range.
    */
-  async add(delta: bigint | number = 1, { signal }: CallOptions = {}): Promise<bigint> {
+  async add(delta: bigint | number = 1, options: CallOptions = {}): Promise<bigint> {
+    checkCall("add", arguments, { delta: optional(DELTA), options: CALL_OPTIONS });
+    const { signal } = options;
     const [client, path, summand] = [this.#client, this.#path, signed64(delta)];
     const steps = {
       add: async () => (await client.add(path, summand, { signal })).value,
@@ -55,7 +59,9 @@ export class Counter {
   }
 
   /** Returns the value, by default including all additions acknowledged before the call. A missing znode is 0. */
-  async get({ consistency = "linearizable", minZxid, atZxid, signal }: ReadOptions = {}): Promise<bigint> {
+  async get(options: ReadOptions = {}): Promise<bigint> {
+    checkCall("get", arguments, { options: READ_OPTIONS });
+    const { consistency = "linearizable", minZxid, atZxid, signal } = options;
     const znode = await unlessMissing(this.#client.get(this.#path, { consistency, minZxid, atZxid, signal }), signal);
     return this.#numberOf(znode?.data ?? null);
   }

@@ -1,3 +1,4 @@
+import { optionsOf } from "./arguments.js";
 import type { Calls } from "./calls.js";
 import {
   BadVersionError,
@@ -10,10 +11,14 @@ import {
 } from "./errors.js";
 import { statOf, valueOf, type CallOptions, type Created, type CreateOptions, type Data } from "./model.js";
 import * as operations from "./operations.js";
+import { ACL, CALL } from "./options.js";
 import { pause, Backoff, RETRY_DELAY_MS } from "./waiting.js";
 
 /** How to create an ephemeral that is recreated in each new session. */
 export interface KeepOptions extends CallOptions, Pick<CreateOptions, "acl"> {}
+
+/** @internal */
+export const KEEP_OPTIONS = optionsOf<KeepOptions>({ acl: ACL, ...CALL });
 
 /** Creates an ephemeral, with persistent parents, that each new session of the client recreates. @internal */
 export async function keep(

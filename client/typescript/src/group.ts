@@ -1,13 +1,16 @@
+import { checkCall, OPTIONAL_DATA, rule } from "./arguments.js";
 import type { Calls } from "./calls.js";
 import { awaitFree, keep } from "./ephemerals.js";
 import { BadVersionError, NoAuthError, NodeExistsError, unlessFailed, unlessMissing } from "./errors.js";
 import { follow } from "./follow.js";
 import { bytes, parentOf, statOf, type CallOptions, type Data, type Stat } from "./model.js";
+import { CALL_OPTIONS } from "./options.js";
 import { childPages } from "./pages.js";
 import { onAbort } from "./waiting.js";
 
 const JOIN_MARGIN_MS = 2_000;
 const NO_DATA = Buffer.alloc(0);
+const NAME = rule("a non-empty string without '/'", (name) => typeof name === "string" && /^[^/]+$/.test(name));
 
 /** A set of named members, each of which lasts as long as its session. */
 export class Group {
@@ -26,7 +29,9 @@ export class Group {
    * session has the name, it waits for up to twice the session timeout plus 2 s, so that a dead predecessor can expire.
    * Fails with `NodeExistsError` if the name stays taken, or if `leave` ends the wait.
    */
-  async join(name: string, data?: Data, { signal }: CallOptions = {}): Promise<void> {
+  async join(name: string, data?: Data, options: CallOptions = {}): Promise<void> {
+    checkCall("join", arguments, { name: NAME, data: OPTIONAL_DATA, options: CALL_OPTIONS });
+    const { signal } = options;
     const [client, path, copy, wait] = [this.client, `${this.#path}/${name}`, bytes(data), new AbortController()];
     const taken = new NodeExistsError(`the znode ${path} already exists`, "NODE_EXISTS", { path });
     const isOfOther = (owner: bigint): boolean => owner !== 0n && owner !== client.sessionId;
@@ -58,7 +63,9 @@ export class Group {
   }
 
   /** Leaves. It deletes the member's znode only if the current session owns it, and is harmless otherwise. */
-  async leave(name: string, { signal }: CallOptions = {}): Promise<void> {
+  async leave(name: string, options: CallOptions = {}): Promise<void> {
+    checkCall("leave", arguments, { name: NAME, options: CALL_OPTIONS });
+    const { signal } = options;
     const [client, path] = [this.client, `${this.#path}/${name}`];
     client.channel.kept.drop(path);
     client.channel.kept.joins.forEach((onLeave) => onLeave(path));
@@ -71,7 +78,9 @@ export class Group {
 
   /** Returns the names of the members, sorted. */
   async members(options: CallOptions = {}): Promise<string[]> {
-    return (await unlessMissing(this.client.children(this.#path || "/", options), options.signal)) ?? [];
+    checkCall("members", arguments, { options: CALL_OPTIONS });
+    const { signal } = options;
+    return (await unlessMissing(this.client.children(this.#path || "/", { signal }), signal)) ?? [];
   }
 
   /**
@@ -79,7 +88,9 @@ export class Group {
    * restarts under the same name is a change, so a list can equal the previous one. It waits through outages as long as
    * the client lives.
    */
-  changes({ signal }: CallOptions = {}): AsyncGenerator<string[], void, undefined> {
+  changes(options: CallOptions = {}): AsyncGenerator<string[], void, undefined> {
+    checkCall("changes", arguments, { options: CALL_OPTIONS });
+    const { signal } = options;
     return follow(this.client, this.#path, signal, async (untimed) => {
       const [version, members] = await this.#read(untimed, false, signal);
       return [version, [...members.keys()]];
@@ -90,7 +101,9 @@ export class Group {
    * Like `changes`, but yields the data of each member by its name; empty for a member without data. Needs the
    * permission to read each member. Setting a member's data is not a change; a cache reports that, too.
    */
-  changesWithData({ signal }: CallOptions = {}): AsyncGenerator<Map<string, Buffer>, void, undefined> {
+  changesWithData(options: CallOptions = {}): AsyncGenerator<Map<string, Buffer>, void, undefined> {
+    checkCall("changesWithData", arguments, { options: CALL_OPTIONS });
+    const { signal } = options;
     return follow(this.client, this.#path, signal, (untimed) => this.#read(untimed, true, signal));
   }
 

@@ -1,8 +1,10 @@
+import { checkCall } from "./arguments.js";
 import type { Calls } from "./calls.js";
 import { remove } from "./ephemerals.js";
 import { NoNodeError, type NoAuthError } from "./errors.js";
 import type { CallOptions, Created } from "./model.js";
 import * as operations from "./operations.js";
+import { CALL_OPTIONS } from "./options.js";
 import type { TurnWatch } from "./turn.js";
 import { abortable, withRetries, pause, sharedController } from "./waiting.js";
 
@@ -49,6 +51,7 @@ export class Held implements AsyncDisposable {
 
   /** Returns a check that makes a commit fail once this client no longer holds the lock. */
   check(): operations.Operation<void> {
+    checkCall("check", arguments, {});
     return operations.check(this.path, { mzxid: this.fencingToken });
   }
 
@@ -57,6 +60,7 @@ export class Held implements AsyncDisposable {
    * `NoAuthError` when the client may not delete its znode any longer; it keeps trying.
    */
   async release(options: CallOptions = {}): Promise<void> {
+    checkCall("release", arguments, { options: CALL_OPTIONS });
     const rejection = await abortable(this.#end(), options.signal);
     if (rejection) {
       throw rejection;

@@ -1,7 +1,6 @@
 import { inspect } from "node:util";
 
 import type { Log } from "./log.js";
-import { rejected } from "./model.js";
 
 /** The application's callbacks. They run asynchronously, in order, and their failures are logged. */
 export class Listeners<T> {
@@ -11,9 +10,6 @@ export class Listeners<T> {
 
   /** Returns the function that removes the listener. */
   add(listener: (value: T) => unknown): () => void {
-    if (typeof listener !== "function") {
-      throw rejected("a listener must be a function");
-    }
     const entry = { listener };
     this.#all.add(entry);
     return () => void this.#all.delete(entry);

@@ -6,6 +6,7 @@ import { Consistency as Freshness, NodeKind, Permission, type Acl } from "./gene
 import type { ReadOptions as ReadMessage, Stat as StatMessage } from "./generated/grove/v1/common.js";
 import { CreateMode as Mode, CreateParents as Parents, IfExists } from "./generated/grove/v1/tree.js";
 import type { GetQuotaResponse, GetResponse, Quota as QuotaMessage } from "./generated/grove/v1/tree.js";
+import { quote } from "./secrets.js";
 
 const CONSISTENCIES = {
   session: Freshness.CONSISTENCY_SESSION,
@@ -108,6 +109,14 @@ export interface CreateOptions {
   readonly ttlMs?: number | undefined;
 }
 
+/** A condition for a write. */
+export interface Condition {
+  /** Only if the znode still has this version, as in `Stat.version`. */
+  readonly version?: number | undefined;
+  /** Only if its data was last set at this zxid, as in `Stat.mzxid`. */
+  readonly mzxid?: bigint | undefined;
+}
+
 /** The metadata of a znode. `JSON.stringify` writes its `bigint` fields as decimal text. */
 export interface Stat {
   /** Zxid of the write that created it. */
@@ -204,7 +213,8 @@ export interface QuotaUsage {
 export function choice<T>(values: Readonly<Record<string, T>>, name: string, what: string): T {
   const value = Object.hasOwn(values, name) ? values[name] : undefined;
   if (value === undefined) {
-    throw rejected(`${JSON.stringify(name)} is not a valid ${what}; use one of ${Object.keys(values).join(", ")}`);
+    const given = typeof name === "string" ? quote(name) : `a value of type ${typeof name}`;
+    throw rejected(`${given} is not a valid ${what}; use one of ${Object.keys(values).join(", ")}`);
   }
   return value;
 }
@@ -252,11 +262,6 @@ export function signed64(value: bigint | number): bigint {
   return whole;
 }
 
-/** Checks a zxid; undefined passes through. */
-export function zxidOf(value: bigint | undefined): bigint | undefined {
-  return value === undefined ? undefined : signed64(value);
-}
-
 /** Converts milliseconds to a protobuf duration. */
 export function durationOf(milliseconds: number): Duration {
   const seconds = Math.floor(milliseconds / 1_000);
@@ -270,8 +275,8 @@ export function millisecondsOf(duration: Duration | undefined): number {
 
 /** Returns the string, or throws if it is not well-formed Unicode, which encoding would alter. */
 export function text(value: string): string {
-  if (typeof value !== "string" || !value.isWellFormed()) {
-    throw rejected(`expected a well-formed Unicode string, not ${JSON.stringify(value)}`);
+  if (!value.isWellFormed()) {
+    throw rejected("expected a well-formed Unicode string, but it has a lone surrogate");
   }
   return value;
 }
@@ -297,7 +302,7 @@ export function bytes(data: Data | undefined): Buffer | undefined {
 
 /** Converts the options of a read. */
 export function readOf({ consistency = "session", minZxid = 0n, atZxid }: ReadOptions): ReadMessage {
-  return { consistency: choice(CONSISTENCIES, consistency, "consistency"), minZxid, atZxid: zxidOf(atZxid) };
+  return { consistency: choice(CONSISTENCIES, consistency, "consistency"), minZxid, atZxid };
 }
 
 /** Converts the mode of a new znode. */

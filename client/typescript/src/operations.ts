@@ -1,3 +1,4 @@
+import { checkCall, checkPathCall, DATA, OPTIONAL_DATA, optionsOf, PATH } from "./arguments.js";
 import type { Response } from "./generated/grove/v1/session.js";
 import {
   AddRequest,
@@ -26,22 +27,21 @@ import {
   withJson,
   znodeOf,
   type Added,
+  type Condition,
   type Created,
   type CreateOptions,
   type Data,
   type Stat,
   type Znode,
 } from "./model.js";
+import { CONDITION, CREATE, DELTA } from "./options.js";
+
+const CREATE_OPTIONS = optionsOf<CreateOptions>(CREATE);
+const CONDITION_OPTIONS = optionsOf<Condition>(CONDITION);
 
 type Answer = CommitResult["result"] | Response["result"];
 
-/** A condition for a write. */
-export interface Condition {
-  /** Only if the znode still has this version, as in `Stat.version`. */
-  readonly version?: number | undefined;
-  /** Only if its data was last set at this zxid, as in `Stat.mzxid`. */
-  readonly mzxid?: bigint | undefined;
-}
+export type { Condition };
 
 /** One operation of a commit, with a result of type `R`; created by the functions of `operations`. */
 export interface Operation<R> {
@@ -62,6 +62,7 @@ const nothing = (): void => undefined;
 
 /** Creates a znode. */
 export function create(path: string, data?: Data, options: CreateOptions = {}): Operation<Created> {
+  checkCall("operations.create", arguments, { path: PATH, data: OPTIONAL_DATA, options: CREATE_OPTIONS });
   const { mode = "persistent", parents = "no", ifExists = "fail", acl, ttlMs } = options;
   const value = CreateRequest.fromPartial({
     path: text(path),
@@ -81,12 +82,14 @@ export function create(path: string, data?: Data, options: CreateOptions = {}): 
 
 /** Sets the data of a znode. */
 export function set(path: string, data: Data, condition: Condition = {}): Operation<Stat> {
+  checkCall("operations.set", arguments, { path: PATH, data: DATA, condition: CONDITION_OPTIONS });
   const value = SetRequest.fromPartial({ path: text(path), data: bytes(data), ...conditionOf(condition) });
   return { request: { $case: "set", value }, result: (response) => statOf(valueOf(response, "set").stat) };
 }
 
 /** Adds to the number stored in a znode as decimal text; no data is treated as 0. Needs feature level 2. */
 export function add(path: string, delta: bigint | number): Operation<Added> {
+  checkCall("operations.add", arguments, { path: PATH, delta: DELTA });
   const value = AddRequest.fromPartial({ path: text(path), delta: signed64(delta) });
   const result = (response: Answer): Added => {
     const { value, stat } = valueOf(response, "add");
@@ -97,6 +100,7 @@ export function add(path: string, delta: bigint | number): Operation<Added> {
 
 /** Deletes a znode without children. */
 function remove(path: string, condition: Condition = {}): Operation<void> {
+  checkCall("operations.delete", arguments, { path: PATH, condition: CONDITION_OPTIONS });
   return {
     request: { $case: "delete", value: DeleteRequest.fromPartial({ path: text(path), ...conditionOf(condition) }) },
     result: nothing,
@@ -105,6 +109,7 @@ function remove(path: string, condition: Condition = {}): Operation<void> {
 
 /** Deletes a znode with all descendants; the result is their number. */
 function removeTree(path: string, condition: Condition = {}): Operation<number> {
+  checkCall("operations.deleteTree", arguments, { path: PATH, condition: CONDITION_OPTIONS });
   const value = DeleteTreeRequest.fromPartial({ path: text(path), ...conditionOf(condition) });
   return { request: { $case: "deleteTree", value }, result: (response) => valueOf(response, "deleteTree").deleted };
 }
@@ -113,6 +118,7 @@ export { remove as delete, removeTree as deleteTree };
 
 /** Makes the commit fail if the znode does not exist, or does not meet the condition. */
 export function check(path: string, condition: Condition = {}): Operation<void> {
+  checkCall("operations.check", arguments, { path: PATH, condition: CONDITION_OPTIONS });
   return {
     request: { $case: "check", value: CheckRequest.fromPartial({ path: text(path), ...conditionOf(condition) }) },
     result: nothing,
@@ -121,6 +127,7 @@ export function check(path: string, condition: Condition = {}): Operation<void> 
 
 /** Makes the commit fail if the znode exists. */
 export function checkNotExists(path: string): Operation<void> {
+  checkPathCall("operations.checkNotExists", arguments);
   return {
     request: { $case: "checkNotExists", value: CheckNotExistsRequest.fromPartial({ path: text(path) }) },
     result: nothing,
@@ -129,12 +136,14 @@ export function checkNotExists(path: string): Operation<void> {
 
 /** Reads a znode, as the operations before this one have left it. */
 export function get(path: string): Operation<Znode> {
+  checkPathCall("operations.get", arguments);
   const value = GetRequest.fromPartial({ path: text(path) });
   return { request: { $case: "get", value }, result: (response) => znodeOf(valueOf(response, "get")) };
 }
 
 /** Reads the metadata of a znode; the result is undefined if it does not exist. */
 export function exists(path: string): Operation<Stat | undefined> {
+  checkPathCall("operations.exists", arguments);
   const value = ExistsRequest.fromPartial({ path: text(path) });
   const result = (response: Answer): Stat | undefined => {
     const { stat } = valueOf(response, "exists");

@@ -1,4 +1,5 @@
 /** Paginated reads. */
+import { BOOLEAN, CHOICE, optionsOf, TEXT } from "./arguments.js";
 import {
   ChildFilter,
   ChildOrder,
@@ -10,6 +11,7 @@ import {
   type ScanResponse,
 } from "./generated/grove/v1/tree.js";
 import { choice, parentOf, readOf, text, valueOf, znodeOf, type ReadOptions, type ScannedZnode } from "./model.js";
+import { DEPTH, READ } from "./options.js";
 import { sendRequest, type Channel } from "./requests.js";
 import type { Operation } from "./window.js";
 
@@ -40,6 +42,18 @@ export interface ListOptions extends ReadOptions {
   /** Whether to read the data, too; true by default. */
   readonly withData?: boolean | undefined;
 }
+
+/** @internal */
+export const SCAN_OPTIONS = optionsOf<ScanOptions>({ depth: DEPTH, withData: BOOLEAN, ...READ });
+/** @internal */
+export const LIST_OPTIONS = optionsOf<ListOptions>({
+  after: TEXT,
+  before: TEXT,
+  descending: BOOLEAN,
+  only: CHOICE,
+  withData: BOOLEAN,
+  ...READ,
+});
 
 interface Responses {
   listChildren: ListChildrenResponse;

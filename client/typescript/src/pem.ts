@@ -1,5 +1,7 @@
 import { X509Certificate } from "node:crypto";
-import { readFileSync, type PathLike } from "node:fs";
+import { existsSync, readFileSync, type PathLike } from "node:fs";
+
+import { isSecret } from "./secrets.js";
 
 const PLAIN_KEY = /-BEGIN (RSA |EC )?PRIVATE KEY-+\s+(?!\s|Proc-Type)/;
 const STORES = "a key store with 'openssl pkcs12 -nodes', after 'keytool -importkeystore' for JKS";
@@ -13,12 +15,14 @@ function isContent(source: PathLike): source is string | Buffer {
 }
 
 function contentOf(source: PathLike): Buffer {
-  return isContent(source) ? Buffer.from(source) : readFileSync(source);
+  // Node's error for a missing file would show a key that lacks its PEM header.
+  const isInMemory = isContent(source) || (isSecret(String(source)) && !existsSync(source));
+  return isInMemory ? Buffer.from(source as string | Buffer) : readFileSync(source);
 }
 
 /** Returns a description of a source for error messages, which never contains a key. @internal */
 export function nameOf(source: PathLike): string {
-  return isContent(source) ? "the value in memory" : String(source);
+  return isContent(source) || isSecret(String(source)) ? "the value in memory" : String(source);
 }
 
 /** Reads certificates from PEM or DER, and returns them in PEM. @internal */

@@ -1,3 +1,4 @@
+import { checkPathCall } from "./arguments.js";
 import { ExistsRequest, GetRequest, ListChildrenRequest } from "./generated/grove/v1/tree.js";
 import type { BatchReadOperation, BatchReadResult } from "./generated/grove/v1/tree.js";
 import { aclEntriesOf, statOf, text, valueOf, znodeOf, type AclEntry, type Stat, type Znode } from "./model.js";
@@ -12,12 +13,14 @@ export interface Read<R> {
 
 /** Reads a znode. */
 export function get(path: string): Read<Znode> {
+  checkPathCall("reads.get", arguments);
   const value = GetRequest.fromPartial({ path: text(path) });
   return { request: { $case: "get", value }, result: (response) => znodeOf(valueOf(response, "get")) };
 }
 
 /** Reads the metadata of a znode; the result is undefined if it does not exist. */
 export function exists(path: string): Read<Stat | undefined> {
+  checkPathCall("reads.exists", arguments);
   const result: Read<Stat | undefined>["result"] = (response) => {
     const { stat } = valueOf(response, "exists");
     return stat && statOf(stat);
@@ -27,12 +30,14 @@ export function exists(path: string): Read<Stat | undefined> {
 
 /** Reads the names of all children, sorted. */
 export function children(path: string): Read<string[]> {
+  checkPathCall("reads.children", arguments);
   const value = ListChildrenRequest.fromPartial({ path: text(path) });
   return { request: { $case: "listChildren", value }, result: (response) => valueOf(response, "listChildren").names };
 }
 
 /** Reads an ACL. */
 export function getAcl(path: string): Read<AclEntry[]> {
+  checkPathCall("reads.getAcl", arguments);
   return {
     request: { $case: "getAcl", value: { path: text(path), read: undefined } },
     result: (response) => aclEntriesOf(valueOf(response, "getAcl").acl),
@@ -41,6 +46,7 @@ export function getAcl(path: string): Read<AclEntry[]> {
 
 /** Reads the number of all descendants. */
 export function countDescendants(path: string): Read<number> {
+  checkPathCall("reads.countDescendants", arguments);
   return {
     request: { $case: "countDescendants", value: { path: text(path), read: undefined } },
     result: (response) => Number(valueOf(response, "countDescendants").descendants),

@@ -1,9 +1,11 @@
 /**
  * The root (chroot) of a client. Only this module sees absolute paths: it translates requests, responses and events.
  */
+import { addressesOf } from "./address.js";
 import { ErrorReason, type Error as Refusal } from "./generated/grove/v1/common.js";
 import { CreateMode } from "./generated/grove/v1/tree.js";
 import { rejected, text } from "./model.js";
+import { quote } from "./secrets.js";
 
 const PATH = /^(\/(?!\.\.?(\/|$))[ -.0-~\xa0-\ud7ff\uf900-\uffef]+)+$/;
 const ABOVE = "(above the root) ";
@@ -19,19 +21,21 @@ type Message = Record<string, unknown>;
 export function splitRoot(servers: string | readonly string[], option = ""): { addresses: string[]; root: string } {
   const entries = (typeof servers === "string" ? servers.split(",") : servers).map((entry) => entry.trim());
   const ends = entries.map((entry) => (entry.includes("://") ? entry.length : entry.search(/\/|$/)));
+  const hosts = entries.map((entry, index) => entry.slice(0, ends[index]));
+  const addresses = addressesOf(hosts, /[@?=]/.test(entries.join())); // A password may contain commas and slashes.
   const named = [...entries.map((entry, index) => entry.slice(ends[index])), text(option)];
   const roots = [...new Set(named.map((root) => root.replace(/\/$/, "")))].filter(Boolean);
   for (const root of roots) {
     if (!PATH.test(root)) {
       const rule = "it must start with '/', and have no empty name, '.', '..' or illegal character";
-      throw rejected(`the root ${JSON.stringify(root)} is not a valid path: ${rule}`);
+      throw rejected(`the root ${quote(root)} is not a valid path: ${rule}`);
     }
   }
   const [root = "", other] = roots;
   if (other !== undefined) {
-    throw rejected(`two different roots are given: ${JSON.stringify(root)} and ${JSON.stringify(other)}`);
+    throw rejected(`two different roots are given: ${quote(root)} and ${quote(other)}`);
   }
-  return { addresses: entries.map((entry, index) => entry.slice(0, ends[index])), root };
+  return { addresses, root };
 }
 
 /** Returns a copy of a request with absolute paths. An invalid path stays invalid, so that the member rejects it. */

@@ -1,8 +1,21 @@
-import { addressesOf } from "./address.js";
+import {
+  arrayOf,
+  BOOLEAN,
+  FUNCTION,
+  hasMethods,
+  numberRule,
+  objectOf,
+  optional,
+  optionsOf,
+  rule,
+  TEXT,
+  type Rule,
+} from "./arguments.js";
 import { Dialer, type TlsOptions } from "./dialer.js";
 import { LEVELS, Log, type Logger } from "./log.js";
 import { Members } from "./members.js";
 import { rejected, text, type CallOptions } from "./model.js";
+import { CALL } from "./options.js";
 import { splitRoot } from "./root.js";
 import { tokenOfFile, type TokenSupplier } from "./tokens.js";
 
@@ -61,6 +74,35 @@ export interface ClientOptions extends CallOptions {
   readonly traceContext?: (() => TraceContext | undefined) | undefined;
 }
 
+const TIMEOUT = numberRule("a positive number of milliseconds below 2^31", (ms) => ms > 0 && ms < 2 ** 31);
+const FILE = rule(
+  "a string, a Buffer or a URL",
+  (file) => typeof file === "string" || Buffer.isBuffer(file) || file instanceof URL,
+);
+const LOGGER = rule(`an object with the methods ${LEVELS.join(", ")}`, (logger) => hasMethods(logger, ...LEVELS));
+const LIST = rule("host:port, or several as an array or separated by commas", (list) => typeof list === "string");
+
+/** @internal */
+export const SERVERS: Rule = (value, name, call) => (Array.isArray(value) ? arrayOf(LIST) : LIST)(value, name, call);
+/** @internal */
+export const CLIENT_OPTIONS = optionsOf<ClientOptions>({
+  continueAfterExpiry: BOOLEAN,
+  sessionTimeoutMs: TIMEOUT,
+  requestTimeoutMs: TIMEOUT,
+  name: TEXT,
+  learnMembers: BOOLEAN,
+  zone: TEXT,
+  root: TEXT,
+  tls: optional(objectOf<TlsOptions>({ ca: FILE, certificate: FILE, key: FILE }), null, false),
+  user: TEXT,
+  password: TEXT,
+  tokenFile: FILE,
+  token: FUNCTION,
+  logger: optional(LOGGER, null, false),
+  traceContext: FUNCTION,
+  ...CALL,
+});
+
 /** The checked options of one client, with their defaults. @internal */
 export interface Settings {
   readonly members: Members;
@@ -79,26 +121,18 @@ export interface Settings {
 
 /** @internal */
 export function settingsOf(servers: string | readonly string[], options: ClientOptions): Settings {
-  const { sessionTimeoutMs = 10_000, requestTimeoutMs = 30_000, name = "typescript", user, password = "" } = options;
-  for (const timeout of [sessionTimeoutMs, requestTimeoutMs]) {
-    if (!(timeout > 0 && timeout < 2 ** 31)) {
-      throw rejected(`${String(timeout)} is not a valid timeout: use a positive number of milliseconds below 2^31`);
-    }
-  }
+  const { sessionTimeoutMs = 10_000, requestTimeoutMs = 30_000, name = "typescript", user, password } = options;
   const { token, tokenFile, logger, traceContext, learnMembers = true } = options;
-  if (token !== undefined && (tokenFile !== undefined || typeof token !== "function")) {
-    throw rejected("token must be a function that returns the token, and cannot be combined with tokenFile");
+  if ((user === undefined) !== (password === undefined)) {
+    throw rejected("user and password must be given together");
   }
-  if (logger && LEVELS.some((level) => typeof logger[level] !== "function")) {
-    throw rejected(`a logger must have the methods ${LEVELS.join(", ")}`);
-  }
-  if (traceContext !== undefined && typeof traceContext !== "function") {
-    throw rejected("traceContext must be a function");
+  if (token !== undefined && tokenFile !== undefined) {
+    throw rejected("token cannot be combined with tokenFile");
   }
   const { addresses, root } = splitRoot(servers, options.root);
-  const proof = Buffer.from(`${user ?? ""}:${password}`).toString("base64");
+  const proof = Buffer.from(`${user ?? ""}:${password ?? ""}`).toString("base64");
   return {
-    members: new Members(addressesOf(addresses), learnMembers),
+    members: new Members(addresses, learnMembers),
     dialer: new Dialer(options.tls),
     headers: user === undefined ? {} : { authorization: `Basic ${proof}` },
     token: tokenFile === undefined ? token : tokenOfFile(tokenFile),

@@ -7,10 +7,11 @@ import "./disposal.js";
 
 import { after as afterTests } from "node:test";
 
+import { checkCall, FUNCTION, hasMethods, isObject, optionsOf, rule, TEXT } from "./arguments.js";
 import { Client } from "./client.js";
 import { ClosedError, RequestTimeoutError } from "./errors.js";
 import { killSession, launch } from "./launch.js";
-import type { ClientOptions } from "./settings.js";
+import { CLIENT_OPTIONS, type ClientOptions } from "./settings.js";
 import { waitFor } from "./waiting.js";
 
 const EXPIRY_LIMIT_MS = 30_000;
@@ -33,6 +34,17 @@ export interface TestScope {
   /** Runs this function at the end of the test. */
   after(cleanUp: () => Promise<void>): void;
 }
+
+const SETTINGS = rule(
+  'an object such as { tick: "100ms" }',
+  (settings) => isObject(settings) && !(Symbol.iterator in settings),
+);
+const FIXTURE_OPTIONS = optionsOf<FixtureOptions>({ launcher: TEXT, settings: SETTINGS, after: FUNCTION });
+const TEST = rule("the test's context, or another object with a method after", (test) => hasMethods(test, "after"));
+const SESSION = rule(
+  "a client, or a session id of type bigint",
+  (session) => typeof session === "bigint" || hasMethods(session, "onState"),
+);
 
 /** One member, which starts at its first use. Each test has an empty root of its own. */
 class Fixture {
@@ -58,6 +70,7 @@ class Fixture {
 
   /** Returns the address with the root of this test, for an application that opens its own connection. */
   servers(test: TestScope): Promise<string> {
+    checkCall("servers", arguments, { test: TEST });
     const servers = this.#roots.get(test) ?? this.#newRoot(`/test-${++this.#tests}`);
     this.#roots.set(test, servers);
     return servers;
@@ -65,6 +78,7 @@ class Fixture {
 
   /** Connects a client at the root of this test, and closes it at the test's end. */
   async connect(test: TestScope, options: ClientOptions = {}): Promise<Client> {
+    checkCall("connect", arguments, { test: TEST, options: CLIENT_OPTIONS });
     const client = await Client.connect(await this.servers(test), options);
     test.after(() => client.close());
     return client;
@@ -75,6 +89,7 @@ class Fixture {
    * session id for a client in another process.
    */
   async expire(session: Client | bigint): Promise<void> {
+    checkCall("expire", arguments, { session: SESSION });
     const { servers } = await this.#start();
     if (typeof session === "bigint") {
       return killSession(servers, session);
@@ -105,5 +120,6 @@ export type { Fixture };
 
 /** Returns a member for the tests of this file or suite, and stops it after them. Call it outside of a test. */
 export function useGrove(options: FixtureOptions = {}): Fixture {
+  checkCall("useGrove", arguments, { options: FIXTURE_OPTIONS });
   return new Fixture(options);
 }

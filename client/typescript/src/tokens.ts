@@ -4,6 +4,7 @@ import { buffer } from "node:stream/consumers";
 import { AuthFailedError, GroveError, RequestTimeoutError } from "./errors.js";
 import type { Requests } from "./generated/grove/v1/session.js";
 import { ascii } from "./pem.js";
+import { isSecret } from "./secrets.js";
 import { pause, waitFor } from "./waiting.js";
 import type { Window } from "./window.js";
 
@@ -24,7 +25,10 @@ export function tokenOfFile(file: string): TokenSupplier {
     try {
       content = await buffer(createReadStream(file, { end: BYTES_MAX, signal }));
     } catch (problem) {
-      throw failure(`the token file ${JSON.stringify(file)} cannot be read: ${String(problem)}`);
+      const advice = "tokenFile must be the name of a file; to pass the token itself, use token: () => value";
+      throw failure(
+        isSecret(file) ? advice : `the token file ${JSON.stringify(file)} cannot be read: ${String(problem)}`,
+      );
     }
     const token = ascii(content).trim();
     if (content.length > BYTES_MAX || !FORM.test(token)) {

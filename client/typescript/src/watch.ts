@@ -1,6 +1,8 @@
+import { arrayOf, BOOLEAN, CHOICE, optionsOf } from "./arguments.js";
 import { withCaller } from "./errors.js";
 import { AddWatchRequest, EventType, WatchMode, type WatchEvent } from "./generated/grove/v1/watch.js";
-import { choice, rejected, statOf, text, withJson, zxidOf, type CallOptions, type Stat } from "./model.js";
+import { choice, statOf, text, withJson, type CallOptions, type Stat } from "./model.js";
+import { CALL, DEPTH, ZXID } from "./options.js";
 import { Queue } from "./queue.js";
 import { onAbort } from "./waiting.js";
 
@@ -42,15 +44,22 @@ export interface WatchOptions extends CallOptions {
   readonly withData?: boolean | undefined;
 }
 
+/** @internal */
+export const WATCH_OPTIONS = optionsOf<WatchOptions>({
+  recursive: BOOLEAN,
+  depth: DEPTH,
+  fromZxid: ZXID,
+  types: arrayOf(CHOICE),
+  withData: BOOLEAN,
+  ...CALL,
+});
+
 /** Returns the request for a watch, without its id. @internal */
 export function watchOf(path: string, options: WatchOptions): AddWatchRequest {
   const { recursive = false, depth, types = [], withData = false, fromZxid } = options;
-  if (depth !== undefined && !(Number.isInteger(depth) && depth >= 0 && depth < 2 ** 31)) {
-    throw rejected(`${String(depth)} is not a valid depth`);
-  }
   const mode = recursive ? WatchMode.WATCH_MODE_PERSISTENT_RECURSIVE : WatchMode.WATCH_MODE_PERSISTENT;
   const filter = { types: types.map((type) => choice(TYPES, type, "change type")), depth, withData };
-  return AddWatchRequest.fromPartial({ path: text(path), mode, filter, fromZxid: zxidOf(fromZxid) });
+  return AddWatchRequest.fromPartial({ path: text(path), mode, filter, fromZxid });
 }
 
 /** A change of a znode. `JSON.stringify` writes its zxid as decimal text. */

@@ -1,5 +1,6 @@
 /** All tests, in one process, since they share an ensemble. The last one kills a member. */
 import "./addresses.test.js";
+import "./arguments.test.js";
 import "./imports.test.js";
 import "./lease.test.js";
 import "./timeout.test.js";
