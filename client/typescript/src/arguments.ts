@@ -159,5 +159,6 @@ function typeOf(value: unknown): string {
   if (value === undefined || value === null) {
     return value === null ? "null" : "missing";
   }
-  return `of type ${isObject(value) ? Object.prototype.toString.call(value).slice("[object ".length, -1) : typeof value}`;
+  const tag = Object.prototype.toString.call(value).slice("[object ".length, -1);
+  return `of type ${isObject(value) ? tag : typeof value}`;
 }

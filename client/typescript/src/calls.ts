@@ -337,6 +337,11 @@ export class Calls implements AsyncDisposable {
     return new Calls({ ...this.channel, timeoutMs: undefined });
   }
 
+  /** A view of the client whose requests have this timeout. @internal */
+  withTimeout(timeoutMs: number): Calls {
+    return new Calls({ ...this.channel, timeoutMs });
+  }
+
   /** A view of the client whose requests have no timeout, and fail when the current session ends. @internal */
   ofSession(): Calls {
     return new Calls({ ...this.channel, timeoutMs: undefined, session: this.#session });

@@ -46,7 +46,7 @@ export class Client extends Calls {
     signal?.throwIfAborted();
     const connection = new Connection(settings);
     const late = (): Error =>
-      new RequestTimeoutError(`could not open a session in time: ${connection.problem.message}`, "REQUEST_TIMEOUT");
+      new RequestTimeoutError(`could not open a session in time: ${connection.problem}`, "REQUEST_TIMEOUT");
     try {
       await waitFor(connection.opened, settings.requestTimeoutMs, late, signal);
     } catch (failure) {

@@ -1,5 +1,5 @@
 import type { Address } from "./address.js";
-import { ClosedError, GroveError, isBreak, rejectionOf, RequestTimeoutError, SessionExpiredError } from "./errors.js";
+import { ClosedError, GroveError, isBreak, rejectionOf, SessionExpiredError, TlsError } from "./errors.js";
 import type { ZoneAdvice } from "./generated/grove/v1/common.js";
 import type { ConnectResponse, Item, Opened, Response } from "./generated/grove/v1/session.js";
 import { Heartbeats } from "./heartbeats.js";
@@ -7,6 +7,7 @@ import { now, type Moment } from "./lease.js";
 import type { Log } from "./log.js";
 import type { Members } from "./members.js";
 import { durationOf, millisecondsOf } from "./model.js";
+import { Outage } from "./outage.js";
 import { endsStream } from "./rejections.js";
 import { withoutRoot } from "./root.js";
 import { Session } from "./session.js";
@@ -18,8 +19,6 @@ import { onAbort, pause, sharedController } from "./waiting.js";
 import { Watches } from "./watches.js";
 import { Pending, type Operation } from "./window.js";
 
-const NO_RESPONSE =
-  "no member has answered yet: are the addresses right, and does the client use TLS if the members do?";
 const ENDS_SESSION = new Set(["SESSION_EXPIRED", "WRONG_SECRET", "AUTH_FAILED"]);
 const STALLS_MAX = 5;
 const PROXY_HINT = "a proxy probably limits the size of requests or responses (in nginx: client_max_body_size)";
@@ -48,7 +47,7 @@ export class Connection {
   readonly opened: Promise<void>;
   /** Aborted with the causing error when the last session has ended. */
   readonly end = sharedController();
-  #problem: GroveError = new RequestTimeoutError(NO_RESPONSE, "REQUEST_TIMEOUT");
+  readonly #outage: Outage;
   #confirmOpened!: () => void;
   #rejectOpened!: (why: GroveError) => void;
   readonly #members: Members;
@@ -86,6 +85,7 @@ export class Connection {
     this.log = settings.log;
     this.states = new States(settings.log);
     this.#members = settings.members;
+    this.#outage = new Outage(settings.members.configured, settings.log);
     this.session = new Session(settings.sessionTimeoutMs, settings.root);
     this.#tokens = settings.token && new Tokens(settings.token, () => this.#wake());
     this.opened = new Promise((resolve, reject) => {
@@ -103,10 +103,15 @@ export class Connection {
     return this.#isReady;
   }
 
-  /** Why no member accepts requests. */
-  get problem(): GroveError {
-    const source = this.#problem.reason === "TOKEN_EXPIRED" ? this.#tokens?.problem : undefined;
-    return source ?? this.#problem;
+  /** Why a request has no response: each address that was tried, with its last problem. */
+  get problem(): string {
+    if (this.#isReady) {
+      return `member ${this.#members.current.text} is connected, but has not responded`;
+    }
+    if (this.#outage.summary === undefined && !this.#wasReady) {
+      return "the token source has not answered yet"; // Nothing else precedes the first attempt.
+    }
+    return this.#outage.summary ?? `the connection to member ${this.#members.current.text} has ended`;
   }
 
   /** The highest zxid that the client has seen. */
@@ -140,6 +145,7 @@ export class Connection {
    */
   async close(limitMs: number, signal?: AbortSignal): Promise<void> {
     this.#closing ??= { until: performance.now() + this.session.lease.remainingMs(), round: this.#members.rounds + 1 };
+    this.#outage.stop();
     this.#wake();
     if ((!this.session.credential && !this.session.window.oldest) || signal?.aborted) {
       this.#stop();
@@ -159,33 +165,35 @@ export class Connection {
   /** Serves the session until it ends; returns why. */
   async #run(): Promise<GroveError> {
     if (this.#tokens) {
-      const previousProblem = this.#problem;
-      this.#problem = new RequestTimeoutError("the token source has not answered yet", "REQUEST_TIMEOUT");
       await this.#tokens.fetch(this.#stopped.signal);
       if (this.#tokens.problem) {
         return this.#tokens.problem;
       }
-      this.#problem = previousProblem;
       void this.#tokens.renew(this.end.signal);
     }
     while (!this.#stopped.signal.aborted) {
+      const address = this.#members.current;
+      let problem: GroveError;
       try {
-        await this.#serve(this.#members.current);
+        await this.#serve(address);
         return new ClosedError("the client is closed", "CLOSED");
       } catch (failure) {
         if (!(failure instanceof GroveError)) {
           throw failure;
         }
-        this.#problem = failure;
+        problem = failure;
       }
-      if (this.#problem.reason === "GOAWAY") {
+      if (problem.reason === "GOAWAY") {
         this.session.window.broken();
         continue; // After GOAWAY, retry the same address at once; the session is suspended only if that fails.
       }
-      this.states.broken(this.#problem);
-      if (this.#rejection !== undefined || this.#isFinal(this.#problem) || (await this.#giveUpIfStalled())) {
-        const { reason, message } = this.#problem;
-        const end = reason === "WRONG_SECRET" ? new SessionExpiredError(message, "SESSION_EXPIRED") : this.#problem;
+      if (problem.reason !== "CLOSED") {
+        this.#outage.failed(address.text, problem.message);
+      }
+      this.states.broken(problem);
+      const end =
+        this.#rejection ?? (this.#isFinal(problem) ? this.#endAfter(problem) : await this.#giveUpIfStalled(problem));
+      if (end) {
         if (end.reason !== "SESSION_EXPIRED" || !this.settings.continues) {
           return end;
         }
@@ -196,38 +204,45 @@ export class Connection {
         this.#renew(end);
       }
       const { window, lease } = this.session;
-      if (this.#problem.reason === "OVERLOADED") {
+      if (problem.reason === "OVERLOADED") {
         window.overloaded();
       }
       window.broken();
       const backoff = this.#members.failed(lease.timeoutMs, lease.remainingMs(), window.stalledStreams);
-      const delay = Math.max(backoff, Number(/^\d{1,9}$/.exec(this.#problem.metadata["retry_after_ms"] ?? "") ?? 0));
+      const delay = Math.max(backoff, Number(/^\d{1,9}$/.exec(problem.metadata["retry_after_ms"] ?? "") ?? 0));
       if (this.#closing && performance.now() > this.#closing.until && this.#members.rounds > this.#closing.round) {
         break;
       }
       await pause(delay, this.#stopped.signal);
     }
     const text = "the client is closed, but no member has confirmed it: the session may remain until its timeout";
-    return new ClosedError(text, "CLOSED", { unconfirmed: "true" });
+    return new ClosedError(`${text} (${this.problem})`, "CLOSED", { unconfirmed: "true" });
   }
 
-  /** Fails a request that breaks every stream. Returns true if that ends the session, which cannot skip a write. */
-  async #giveUpIfStalled(): Promise<boolean> {
+  /** Fails a request that breaks every stream. A session cannot skip a write, so that returns the session's end. */
+  async #giveUpIfStalled(problem: GroveError): Promise<GroveError | undefined> {
     const { window, lease } = this.session;
-    const suspect = this.#couldServe && isBreak(this.#problem) ? window.blame() : undefined;
+    const suspect = this.#couldServe && isBreak(problem) ? window.blame() : undefined;
     if (!suspect || window.stalledStreams < STALLS_MAX) {
-      return false;
+      return undefined;
     }
     const reason = `the request (${suspect.size} bytes) broke ${STALLS_MAX} connections in a row; ${PROXY_HINT}`;
     if (suspect.isWrite) {
-      this.#problem = new SessionExpiredError(reason, "SESSION_EXPIRED");
       lease.ended();
       await this.#serve(this.#members.current, true).catch(() => undefined); // If closing fails, the session expires.
-    } else {
-      this.log.write("warn", "read_failed", { reason });
-      suspect.fail(new GroveError(reason, "TOO_LARGE"));
+      return new SessionExpiredError(reason, "SESSION_EXPIRED");
     }
-    return suspect.isWrite;
+    this.log.write("warn", "read_failed", { reason });
+    suspect.fail(new GroveError(reason, "TOO_LARGE"));
+    return undefined;
+  }
+
+  /** Returns the error with which a final problem ends the session. */
+  #endAfter(problem: GroveError): GroveError {
+    if (problem.reason === "TLS_FAILED") {
+      return new TlsError(this.problem, "TLS_FAILED"); // TLS has failed at every address.
+    }
+    return problem.reason === "WRONG_SECRET" ? new SessionExpiredError(problem.message, "SESSION_EXPIRED") : problem;
   }
 
   #isFinal({ reason }: GroveError): boolean {
@@ -262,6 +277,7 @@ export class Connection {
   }
 
   #finish(end: GroveError): void {
+    this.#outage.stop();
     this.states.ended(end, this.session.id);
     this.session.lease.ended();
     this.end.abort(end);
@@ -276,6 +292,7 @@ export class Connection {
     const limits = this.#members.limitsMs(lease.timeoutMs, this.session.credential !== undefined, lease.remainingMs());
     let requestedAt = now();
     this.#wasServed = this.#couldServe = false;
+    this.#outage.trying(address.text);
     const stream = new Stream(address.text, this.settings.dialer.dial(address), this.settings.headers, {
       connected: () => {
         stream.timeout.limit(limits.open, "did not open the session in time");
@@ -298,7 +315,7 @@ export class Connection {
       drained: () => this.#wake(),
     });
     this.#stream = stream;
-    stream.timeout.limit(limits.connect, "does not answer");
+    stream.timeout.limit(limits.connect, "does not respond");
     try {
       await stream.ended;
     } finally {
@@ -350,7 +367,7 @@ export class Connection {
     void this.#moveAtGoaway(stream);
     if (this.#tokens) {
       this.#tokens.restart();
-      this.#problem = new RequestTimeoutError("the member has not accepted the token yet", "REQUEST_TIMEOUT");
+      this.#outage.failed(text, "the token has not been accepted yet");
     } else {
       this.#ready();
     }
@@ -378,6 +395,7 @@ export class Connection {
     if (!this.#isReady && !this.#rejection) {
       this.session.window.resume(this.watches.carryOver());
       this.#isReady = this.#wasReady = this.#couldServe = true;
+      this.#outage.connected(this.#members.current.text);
       this.states.connected(this.#members.current.text, this.session.id);
       this.#confirmOpened();
     }
@@ -390,9 +408,13 @@ export class Connection {
       this.#ready();
       return;
     }
-    this.#problem = rejectionOf(result.value);
-    if (this.#problem.reason === "TOKEN_EXPIRED" && !this.#wasReady) {
-      this.#rejection = this.#problem;
+    const rejection = rejectionOf(result.value);
+    const isExpired = rejection.reason === "TOKEN_EXPIRED";
+    if (!this.#isReady) {
+      this.#outage.failed(this.#members.current.text, ((isExpired ? tokens.problem : undefined) ?? rejection).message);
+    }
+    if (isExpired && !this.#wasReady) {
+      this.#rejection = rejection;
       this.#closing ??= { until: 0, round: 0 };
     }
   }

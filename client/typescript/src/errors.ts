@@ -1,16 +1,26 @@
 import type { IncomingHttpHeaders } from "node:http2";
-import { types } from "node:util";
 
 import { ErrorReason, type Error as Refusal } from "./generated/grove/v1/common.js";
 import { ErrorInfo, Status } from "./generated/status.js";
 
 const PREFIX = "ERROR_REASON_";
 const RESOURCE_EXHAUSTED = "8";
+const UNIMPLEMENTED = "12";
+/** The question for an address that answers in another protocol, or closes the connection without an answer. */
+export const WRONG_PORT = "is it a member's client port?";
+/** Failures before a connection exists, in plain words. */
+const UNREACHED: Readonly<Record<string, string>> = {
+  ECONNREFUSED: "connection refused",
+  EHOSTUNREACH: "no route to the host",
+  ENETUNREACH: "the network is unreachable",
+  ETIMEDOUT: "no response",
+};
 /** TLS-related connection failures, and what they imply about the member; the first match applies. */
 const TLS_PROBLEMS: readonly (readonly [RegExp, string])[] = [
   [/INADEQUATE_SECURITY|error code 12$/, " needs TLS, see the option tls"], // Node may give only the HTTP/2 error code.
-  [/WRONG_VERSION_NUMBER/, " does not use TLS"],
+  [/WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG/, " does not use TLS, it answers in plaintext"],
   [/ALERT_(CERTIFICATE|BAD_CERTIFICATE|UNKNOWN_CA)/, " needs a client certificate that it trusts, see the option tls"],
+  [/ECONNRESET.*TLS/, ` has closed the connection during the TLS handshake; ${WRONG_PORT}`],
   [/ssl|tls|cert/i, ""],
 ];
 
@@ -165,15 +175,25 @@ export function rejectionOf(error: Refusal, isWrite = false): GroveError {
   return errorOf(reason, error.message, metadata, isWrite && (reason === "INTERNAL" || reason === "OUTCOME_UNKNOWN"));
 }
 
-/** Converts the end of a stream: the failure of a connection, or gRPC's status in the headers of HTTP/2. */
-export function endOf(member: string, end: Error | IncomingHttpHeaders): GroveError {
-  // In a sandbox, Node's errors are not instances of the sandbox's `Error`.
-  if (types.isNativeError(end) || end instanceof Error) {
-    const text = "code" in end ? `${String(end.code)}: ${end.message.trim()}` : end.message;
-    const isUnreached = "syscall" in end && (end.syscall === "getaddrinfo" || end.syscall === "connect");
-    const hint = isUnreached ? undefined : TLS_PROBLEMS.find(([pattern]) => pattern.test(text))?.[1];
-    return errorOf(hint === undefined ? "REQUEST_TIMEOUT" : "TLS_FAILED", `member ${member}${hint ?? ""}: ${text}`);
+/** Converts the failure of a connection. `hasAnswered` is whether the peer has answered in HTTP/2 before. */
+export function failureOf(member: string, failure: NodeJS.ErrnoException, hasAnswered: boolean): GroveError {
+  const { code = "", syscall, message } = failure;
+  if (syscall === "getaddrinfo" || syscall === "connect") {
+    const cause = syscall === "connect" ? (UNREACHED[code] ?? "cannot connect") : "the host name cannot be resolved";
+    return errorOf("REQUEST_TIMEOUT", `member ${member}: ${cause} (${code})`);
   }
+  // OpenSSL's messages add only the locations in its source to the code.
+  const text = code.startsWith("ERR_SSL_") ? code : [code, message.trim()].filter(Boolean).join(": ");
+  const hint = TLS_PROBLEMS.find(([pattern]) => pattern.test(text))?.[1];
+  if (hint !== undefined) {
+    return errorOf("TLS_FAILED", `member ${member}${hint} (${text})`);
+  }
+  const cause = hasAnswered ? `has broken the connection (${text})` : `did not answer in gRPC (${text}); ${WRONG_PORT}`;
+  return errorOf("REQUEST_TIMEOUT", `member ${member} ${cause}`);
+}
+
+/** Converts the end of a stream: gRPC's status in the headers of HTTP/2. */
+export function endOf(member: string, end: IncomingHttpHeaders): GroveError {
   const text = (name: string): string => String(end[name] ?? "");
   const status = Status.decode(Buffer.from(text("grpc-status-details-bin"), "base64"));
   for (const detail of status.details) {
@@ -185,7 +205,8 @@ export function endOf(member: string, end: Error | IncomingHttpHeaders): GroveEr
   const code = text("grpc-status");
   const what = code ? `gRPC status ${code} ${text("grpc-message")}` : `HTTP status ${text(":status")}`;
   const reason = code === RESOURCE_EXHAUSTED ? "OVERLOADED" : "REQUEST_TIMEOUT";
-  return errorOf(reason, `member ${member}: ${what}`, { grpc: code });
+  const isOtherService = code === UNIMPLEMENTED || text(":status").startsWith("4");
+  return errorOf(reason, `member ${member}: ${what}${isOtherService ? `; ${WRONG_PORT}` : ""}`, { grpc: code });
 }
 
 /** Whether the transport or a proxy ended a stream with this error, and neither the member nor the client did. */

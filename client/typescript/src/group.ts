@@ -6,9 +6,10 @@ import { follow } from "./follow.js";
 import { bytes, parentOf, statOf, type CallOptions, type Data, type Stat } from "./model.js";
 import { CALL_OPTIONS } from "./options.js";
 import { childPages } from "./pages.js";
-import { onAbort } from "./waiting.js";
+import { onAbort, pause } from "./waiting.js";
 
 const JOIN_MARGIN_MS = 2_000;
+const CONFIRMATION_MS = 2_000;
 const NO_DATA = Buffer.alloc(0);
 const NAME = rule("a non-empty string without '/'", (name) => typeof name === "string" && /^[^/]+$/.test(name));
 
@@ -27,7 +28,8 @@ export class Group {
   /**
    * Joins until `leave` or the end of the session; with `continueAfterExpiry`, each new session rejoins. If another
    * session has the name, it waits for up to twice the session timeout plus 2 s, so that a dead predecessor can expire.
-   * Fails with `NodeExistsError` if the name stays taken, or if `leave` ends the wait.
+   * Fails with `NodeExistsError` if the name stays taken, or if `leave` ends the wait; and with
+   * `RequestTimeoutError` if no member can confirm that the name is still taken.
    */
   async join(name: string, data?: Data, options: CallOptions = {}): Promise<void> {
     checkCall("join", arguments, { name: NAME, data: OPTIONAL_DATA, options: CALL_OPTIONS });
@@ -37,7 +39,10 @@ export class Group {
     const isOfOther = (owner: bigint): boolean => owner !== 0n && owner !== client.sessionId;
     const left = new NodeExistsError(`leave has ended the wait for ${path}`, "NODE_EXISTS", { path });
     const onLeave = (leftPath: string): unknown => leftPath === path && wait.abort(left);
-    const timer = setTimeout(() => wait.abort(taken), 2 * client.lease.timeoutMs + JOIN_MARGIN_MS);
+    this.#outwait(path, wait.signal).then(
+      () => wait.abort(taken),
+      (failure: unknown) => wait.abort(failure),
+    );
     const forget = onAbort(signal, () => wait.abort(signal?.reason));
     client.channel.kept.joins.add(onLeave);
     try {
@@ -57,8 +62,17 @@ export class Group {
       }
     } finally {
       client.channel.kept.joins.delete(onLeave);
-      clearTimeout(timer);
+      wait.abort();
       forget();
+    }
+  }
+
+  /** Resolves when the time for a join is over, and the ensemble confirms that the name is still taken. */
+  async #outwait(path: string, signal: AbortSignal): Promise<void> {
+    const client = this.client.withTimeout(CONFIRMATION_MS);
+    await pause(2 * client.lease.timeoutMs + JOIN_MARGIN_MS, signal);
+    while (!(await client.exists(path, { signal }))) {
+      await pause(JOIN_MARGIN_MS, signal); // The name has just become free, so the join is about to take it.
     }
   }
 

@@ -35,6 +35,11 @@ export class Members {
     this.#current = rotate(this.#configured);
   }
 
+  /** The addresses from the application's configuration. */
+  get configured(): string[] {
+    return this.#configured.map(({ text }) => text);
+  }
+
   get current(): Address {
     return this.#current;
   }

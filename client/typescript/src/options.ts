@@ -47,7 +47,7 @@ export const CREATE: Rules<CreateOptions> = { mode: CHOICE, parents: CHOICE, ifE
 export const CALL_OPTIONS = optionsOf<CallOptions>(CALL);
 export const READ_OPTIONS = optionsOf<ReadOptions>(READ);
 
-/** The lists of a commit and of a batch. The protocol's encoder would drop a request that does not belong in its list. */
+/** The lists of a commit and of a batch. The encoder would drop a request that does not belong in its list. */
 export const OPERATIONS = stepsOf<CommitOperation>("operations", {
   add: true,
   check: true,

@@ -89,8 +89,7 @@ function send(
 
 /** Returns the error of a call that has reached its time limit. @internal */
 export function timeoutError({ connection, timeoutMs }: Channel, isWriteSent = false): GroveError {
-  const cause = connection.isConnected ? "" : `: ${connection.problem.message}`;
-  const text = `no answer within ${String(timeoutMs)} ms${cause}`;
+  const text = `no answer within ${String(timeoutMs)} ms: ${connection.problem}`;
   return isWriteSent
     ? new OutcomeUnknownError(text, "OUTCOME_UNKNOWN", {}, true)
     : new RequestTimeoutError(text, "REQUEST_TIMEOUT");

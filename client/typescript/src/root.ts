@@ -77,6 +77,9 @@ function relativeRejection(root: string, { reason, message, metadata }: Refusal)
   if (reason === ErrorReason.ERROR_REASON_BAD_ARGUMENTS && paths.length > 0) {
     sentence = sentence.replace(/(?<= at place )\d+$/, (position) => String(Number(position) - root.length));
   }
+  if (reason === ErrorReason.ERROR_REASON_NO_NODE) {
+    sentence += ` (the client's root is ${root})`; // The root itself may be the missing znode.
+  }
   const facts = Object.entries(metadata).map(([name, value]) => [name, relative(root, value)]);
   return { message: sentence, metadata: Object.fromEntries(facts) };
 }

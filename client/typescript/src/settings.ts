@@ -68,7 +68,10 @@ export interface ClientOptions extends CallOptions {
    * session continues.
    */
   readonly token?: TokenSupplier | undefined;
-  /** Receives the log. Without it, errors become warnings of the process, and `NODE_DEBUG=grove` prints the rest. */
+  /**
+   * Receives the log. Without it, errors and outages become warnings of the process, and `NODE_DEBUG=grove` prints
+   * the rest.
+   */
   readonly logger?: Logger | undefined;
   /** Returns the trace of the caller. It is called for each request, within the call that makes it. */
   readonly traceContext?: (() => TraceContext | undefined) | undefined;

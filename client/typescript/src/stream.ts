@@ -7,7 +7,7 @@ import {
 } from "node:http2";
 import type { Socket } from "node:net";
 
-import { endOf, RequestTimeoutError, type GroveError } from "./errors.js";
+import { endOf, failureOf, RequestTimeoutError, WRONG_PORT, type GroveError } from "./errors.js";
 import { ConnectRequest, ConnectResponse } from "./generated/grove/v1/session.js";
 import { ConnectionTimeout } from "./timeout.js";
 
@@ -66,11 +66,15 @@ export class Stream {
     this.timeout = new ConnectionTimeout(socket, (what) => this.fail(this.#timeoutError(what)));
     const settings = { enablePush: false, initialWindowSize: WINDOW_BYTES };
     this.closed = new Promise((resolve) => socket.once("close", () => resolve()));
-    socket.on("error", (failure) => this.fail(endOf(member, failure)));
+    socket.on("error", (failure) => this.#broke(failure));
     const url = `${"encrypted" in socket ? "https" : "http"}://${member}`;
     this.#connection = connect(url, { createConnection: () => socket, settings });
-    this.#connection.on("error", (failure: Error) => this.fail(endOf(member, failure)));
-    this.#connection.on("close", () => this.fail(this.#timeoutError("has closed the connection")));
+    this.#connection.on("error", (failure: Error) => this.#broke(failure));
+    this.#connection.on("close", () => {
+      this.fail(
+        this.#timeoutError(`has closed the connection${this.#call ? "" : ` without an answer; ${WRONG_PORT}`}`),
+      );
+    });
     this.goaway = new Promise((resolve) => {
       this.#connection.on("goaway", (code) => code === constants.NGHTTP2_NO_ERROR && resolve());
     });
@@ -89,7 +93,7 @@ export class Stream {
     let end: IncomingHttpHeaders = {};
     call.on("response", (response) => (end = response)); // These headers carry the gRPC status if the call fails early.
     call.on("trailers", (trailers: IncomingHttpHeaders) => (end = trailers));
-    call.on("error", (failure: Error) => this.fail(endOf(this.member, failure)));
+    call.on("error", (failure: Error) => this.#broke(failure));
     call.on("end", () => this.fail(endOf(this.member, end)));
     call.on("data", (chunk: Buffer) => this.#attempt(() => this.#read(chunk)));
     call.on("drain", () => this.#attempt(() => this.events.drained()));
@@ -141,6 +145,10 @@ export class Stream {
   fail(why: unknown): void {
     this.#over();
     this.#reject(why);
+  }
+
+  #broke(failure: Error): void {
+    this.fail(failureOf(this.member, failure, this.#call !== undefined));
   }
 
   #attempt(action: () => void): void {

@@ -135,7 +135,7 @@ void test("a batch reads one state below a root, and each read has its own outco
     others,
     [undefined, ["a"], await one.getAcl("/a"), 1].map((value) => ({ status: "fulfilled", value })),
   );
-  await assert.rejects(one.batchRead([reads.get("a")]), grove.BadArgumentsError);
+  await assert.rejects(one.batchRead([reads.get("/a/")]), grove.BadArgumentsError);
 
   const paged = reads.children("/");
   Object.assign(paged.request.value, { pageSize: 1 }); // Forces pagination without creating 10,000 children.

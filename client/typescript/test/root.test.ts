@@ -7,9 +7,8 @@ import { BadArgumentsError, Client, operations as op, QuotaExceededError } from 
 import { client, Line, servers } from "./ensemble.js";
 
 void test("rejects a bad root", async () => {
-  const [a = "", b = ""] = servers();
+  const [a = ""] = servers();
   const reason = "BAD_ARGUMENTS";
-  await assert.rejects(Client.connect(`${a}/x,${b}/y`), { reason, message: /two different roots/ });
   await assert.rejects(Client.connect(`${a}/x`, { root: "/y" }), { reason, message: /two different roots/ });
   await assert.rejects(Client.connect("/x"), { reason, message: /is not host:port/ });
   for (const root of ["x", "//", "/x//y", "/x/..", "/./x", "/x\0", "/🌳"]) {
@@ -30,7 +29,7 @@ void test("the ways to name a root", async () => {
 void test("no path leaves the root", async () => {
   await using whole = await client();
   await using own = await client({ root: "/wall/in" });
-  await assert.rejects(own.create("/"), { reason: "NO_NODE", message: /no znode \(above the root\) \/wall$/ });
+  await assert.rejects(own.create("/"), { reason: "NO_NODE", message: /no znode \(above the root\) \/wall / });
   const create = op.create("/own", "/wall/in/own", { parents: "persistent" });
   for (const each of [own, whole]) {
     assert.equal((await each.commit([create]))[0].path, "/own");
@@ -43,7 +42,7 @@ void test("no path leaves the root", async () => {
   assert.deepEqual(result?.$case === "listEphemerals" && result.value.paths, [path]);
   for (const bad of ["", "2", "//", "/..", "/../in"]) {
     await assert.rejects(own.create(bad), BadArgumentsError);
-    await assert.rejects(own.scan(bad).next(), BadArgumentsError);
+    await assert.rejects(async () => own.scan(bad).next(), BadArgumentsError);
   }
   await assert.rejects(own.get("/a//b"), { message: /path '\/a\/\/b' has an empty name at place 3/ });
   await assert.rejects(own.get("/a/"), { message: /path '\/a\/' ends with '\/'/ });

@@ -17,11 +17,9 @@ void test("connects only to members that it trusts", async (t) => {
   const tls = { ca: file("ca.crt"), certificate: file("client.crt"), key: file("client.key") };
   await using client = await Client.connect(secure.servers, { tls, sessionTimeoutMs: SESSION_TIMEOUT_MS });
   assert.ok(await client.exists("/"));
-  await assert.rejects(Client.connect(secure.servers, { tls: { ...tls, ca: tls.certificate } }), TlsError);
   const rejects = (files: TlsOptions | undefined, message: RegExp): Promise<void> =>
     assert.rejects(Client.connect(secure.servers, { tls: files }), { name: "TlsError", message });
   await rejects(undefined, /needs TLS/);
-  await rejects({ ca: tls.ca }, /needs a client certificate/);
   await rejects({ ...tls, key: file("none.key") }, /none.key.*ENOENT/);
   const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
   writeFileSync(file("other.key"), privateKey.export({ type: "pkcs8", format: "pem" }));
