@@ -1,17 +1,23 @@
-import { checkCall, OPTIONAL_DATA, rule } from "./arguments.js";
+import { checkCall, OPTIONAL_DATA, TEXT, type Rule } from "./arguments.js";
 import type { Calls } from "./calls.js";
 import { awaitFree, keep } from "./ephemerals.js";
 import { BadVersionError, NoAuthError, NodeExistsError, unlessFailed, unlessMissing } from "./errors.js";
 import { follow } from "./follow.js";
-import { bytes, parentOf, statOf, type CallOptions, type Data, type Stat } from "./model.js";
+import { bytes, parentOf, rejected, statOf, type CallOptions, type Data, type Stat } from "./model.js";
 import { CALL_OPTIONS } from "./options.js";
 import { childPages } from "./pages.js";
+import { quote } from "./secrets.js";
 import { onAbort, pause } from "./waiting.js";
 
 const JOIN_MARGIN_MS = 2_000;
 const CONFIRMATION_MS = 2_000;
 const NO_DATA = Buffer.alloc(0);
-const NAME = rule("a non-empty string without '/'", (name) => typeof name === "string" && /^[^/]+$/.test(name));
+const NAME: Rule = (name, ...place) => {
+  TEXT(name, ...place);
+  if (!/^[^/]+$/.test(name as string)) {
+    throw rejected(`a member's name must be a non-empty string without '/', but is ${quote(name as string)}`);
+  }
+};
 
 /** A set of named members, each of which lasts as long as its session. */
 export class Group {
