@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
@@ -63,7 +63,29 @@ for (const project of PROJECTS.slice(0, 1)) {
     assert.match(await runExample(project, "Tests", { options }), /^# pass 1\n# fail 0$/m);
   });
 
+  void test("the README's first example runs as JavaScript, as `tsc --init` leaves it by default", async () => {
+    const [, code = ""] = /^```ts\n(.*?)^```$/ms.exec(readFileSync(join(ROOT, "README.md"), "utf8")) ?? [];
+    writeFileSync(join(project, "main.mjs"), code.replace(/"127.*?"/, JSON.stringify(servers().join())));
+    assert.match(await node(project, "main.mjs"), /^holds the lock with token \d+\n$/);
+  });
+
   for (const tsc of COMPILERS) {
+    void test(`the README's instructions for TypeScript work with ${tsc}`, async (t) => {
+      const readme = readFileSync(join(ROOT, "README.md"), "utf8");
+      const [, flags = ""] = /^npx tsc (--init.*)$/m.exec(readme) ?? [];
+      const directory = mkdtempSync(join(project, "new-"));
+      t.after(() => rmSync(directory, { recursive: true }));
+      mkdirSync(join(directory, "node_modules"));
+      symlinkSync(join(ROOT, "node_modules/@types"), join(directory, "node_modules/@types"));
+      await using own = await client();
+      const supplied = servers().join() + (await own.create("/new-", null, { mode: "persistentSequential" })).path;
+      const code = examples().get(FIRST)?.code ?? "";
+      writeFileSync(join(directory, "main.ts"), code.replace(/"127.*?"/, JSON.stringify(supplied)));
+      await node(directory, tsc, ...flags.split(" "));
+      await node(directory, tsc);
+      assert.match(await node(directory, "main.js"), /^holds the lock with token/);
+    });
+
     void test(`${tsc} accepts the declarations, for ES modules and for CommonJS`, async () => {
       writeFileSync(join(project, "released.ts"), RELEASED);
       await compile(tsc, project, "--module", "nodenext", "--noEmit", "released.ts", ...writeSources(project));

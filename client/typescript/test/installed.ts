@@ -36,8 +36,8 @@ export async function compile(tsc: string, project: string, ...args: string[]): 
 }
 
 /**
- * Returns the README's standalone examples by heading. An example that connects is standalone; all others are appended
- * to the first example.
+ * Returns the README's standalone examples by heading. An example that connects is standalone; all others are inserted
+ * into the first example, before it closes its client.
  */
 export function examples(): Map<string, { language: string; code: string }> {
   const programs = new Map<string, { language: string; code: string }>();
@@ -50,7 +50,8 @@ export function examples(): Map<string, { language: string; code: string }> {
     }
     const first = programs.get(FIRST);
     if (first && !code.includes(".connect(")) {
-      first.code = `${(code.match(IMPORTS) ?? []).join("\n")}\n${first.code}{\n${code.replace(IMPORTS, "")}}\n`;
+      const extended = first.code.replace(/^} finally {$/m, (end) => `{\n${code.replace(IMPORTS, "")}}\n${end}`);
+      first.code = `${(code.match(IMPORTS) ?? []).join("\n")}\n${extended}`;
     } else {
       assert.ok(!programs.has(heading), `two programs below ${heading}`);
       programs.set(heading, { language, code });
