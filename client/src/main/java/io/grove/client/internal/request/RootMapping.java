@@ -11,6 +11,7 @@ import io.grove.api.v1.ListQuotasRequest;
 import io.grove.api.v1.Stat;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Facts;
+import io.grove.client.GroveException.Reason;
 import io.grove.client.Root;
 import java.util.Collection;
 import java.util.Comparator;
@@ -72,7 +73,8 @@ public final class RootMapping {
         }
         return new GroveException(
                 failure.reason(),
-                text(root, String.valueOf(failure.getMessage()), paths(failure.metadata())),
+                text(root, String.valueOf(failure.getMessage()), paths(failure.metadata()))
+                        + note(root, failure.reason()),
                 new Facts(
                         facts(root, failure.metadata()),
                         failure.failedOperation(),
@@ -87,7 +89,8 @@ public final class RootMapping {
         }
         if (message instanceof Error error) {
             return (M) error.toBuilder()
-                    .setMessage(text(root, error.getMessage(), paths(error.getMetadataMap())))
+                    .setMessage(text(root, error.getMessage(), paths(error.getMetadataMap()))
+                            + note(root, ErrorMapping.reason(error.getReason())))
                     .clearMetadata()
                     .putAllMetadata(facts(root, error.getMetadataMap()))
                     .build();
@@ -107,6 +110,11 @@ public final class RootMapping {
             }
         }
         return (M) builder.build();
+    }
+
+    /** The missing znode may be the root itself, which a relative path would hide. */
+    private static String note(Root root, Reason reason) {
+        return reason == Reason.NO_NODE ? " (under the root " + root + ")" : "";
     }
 
     private static Object value(Root root, Message owner, Object value, BiFunction<Message, String, String> mapping) {

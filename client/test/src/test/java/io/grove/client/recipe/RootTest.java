@@ -95,7 +95,7 @@ class RootTest {
                 for (GroveException missing :
                         List.of(rejection(() -> view.get("/x y")), rejection(() -> scan(view, "/x y")))) {
                     assertThat(missing.path()).hasValue("/x y");
-                    assertThat(missing).hasMessageContaining(" /x y").hasMessageNotContaining("root");
+                    assertThat(missing).hasMessageEndingWith(" /x y (under the root /t/b)");
                 }
             }
         }

@@ -43,7 +43,7 @@ class RootedCommandsTest {
     @Test
     void pathsAreRelativeAndDataIsNot() {
         Commands grove = at("/plain");
-        assertThat(grove.run("ls", "/").err()).contains("NO_NODE").doesNotContain("/plain");
+        assertThat(grove.run("ls", "/").err()).contains("NO_NODE: there is no znode / (under the root /plain)");
         grove.ok("create", "/");
         grove.ok("create", "/a", "/plain/a");
         grove.ok("cp", "/a", "/b");
