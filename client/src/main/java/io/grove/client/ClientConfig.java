@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,7 @@ public record ClientConfig(
     /** Throws {@link IllegalArgumentException} for values out of range. */
     public ClientConfig {
         members = List.copyOf(members);
+        Objects.requireNonNull(limits, "limits");
         zone = ZoneName.of(zone);
         if (members.isEmpty()) {
             throw new IllegalArgumentException("no member address is given");
@@ -143,8 +145,14 @@ public record ClientConfig(
      *     {@code a:4101,b:4101/billing}
      */
     public static ClientConfig of(String members) {
-        return of(MemberAddress.parseList(Root.withoutRoots(members)))
-                .withRoot(Root.ofServers(members).path());
+        try {
+            return of(MemberAddress.parseList(Root.withoutRoots(members)))
+                    .withRoot(Root.ofServers(members).path());
+        } catch (IllegalArgumentException e) {
+            MisplacedSecrets.rejectInAddress(
+                    members); // A password with ',' or '/' was split, and may be quoted in part.
+            throw e;
+        }
     }
 
     /** The default configuration: a session timeout of 10 s, a request timeout of 30 s, default limits, and no TLS. */

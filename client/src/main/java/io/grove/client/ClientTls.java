@@ -1,6 +1,7 @@
 package io.grove.client;
 
 import java.nio.file.Path;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,9 @@ public record ClientTls(
         @Nullable Path keyPasswordFile) {
     /** Throws {@link IllegalArgumentException} for a certificate without a key, and for a key without a certificate. */
     public ClientTls {
+        MisplacedSecrets.rejectInFileName(Objects.requireNonNull(trust, "trust"));
+        MisplacedSecrets.rejectInFileName(certificate);
+        MisplacedSecrets.rejectInFileName(key);
         if ((certificate == null) != (key == null)) {
             throw new IllegalArgumentException("a client certificate and its key must be given together");
         }

@@ -2,6 +2,7 @@ package io.grove.client;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Objects;
 
 /**
  * A credential that authenticates an identity.
@@ -19,8 +20,18 @@ public record Credential(String scheme, byte[] proof) {
         proof = proof.clone();
     }
 
-    /** A user name and password. The ensemble computes the hash that ACLs contain. */
+    /**
+     * A user name and password. The ensemble computes the hash that ACLs contain. Throws
+     * {@link IllegalArgumentException} if either is empty, or if the name is a {@link UserSecret}.
+     */
     public static Credential digest(String user, String password) {
+        if (Objects.requireNonNull(user, "user").isEmpty()
+                || Objects.requireNonNull(password, "password").isEmpty()) {
+            throw new IllegalArgumentException("a digest credential needs both a user name and a password");
+        }
+        if (user.startsWith(UserSecret.PREFIX)) {
+            throw new IllegalArgumentException("the user name is a secret; the name comes first, then the secret");
+        }
         return new Credential("digest", (user + ":" + password).getBytes(StandardCharsets.UTF_8));
     }
 

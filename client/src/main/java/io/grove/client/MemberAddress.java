@@ -27,6 +27,7 @@ public record MemberAddress(String host, int port) {
 
     /** Parses {@code host:port} or {@code [ipv6]:port}; throws {@link IllegalArgumentException} for any other text. */
     public static MemberAddress parse(String text) {
+        MisplacedSecrets.rejectInAddress(text);
         int colon = text.lastIndexOf(':');
         if (colon < 0) {
             throw new IllegalArgumentException("'" + text + "' is not host:port");

@@ -8,6 +8,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Objects;
 
 /**
  * Supplies the token (a JWT) with which a client authenticates. A client with a session calls the source for each
@@ -29,6 +30,7 @@ public interface TokenSource {
 
     /** A source that rereads this file, of at most 64 KiB, for each use. */
     static TokenSource ofFile(Path file) {
+        MisplacedSecrets.rejectInFileName(Objects.requireNonNull(file, "file"));
         return () -> read(file);
     }
 

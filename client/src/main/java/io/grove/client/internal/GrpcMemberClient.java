@@ -28,6 +28,9 @@ final class GrpcMemberClient implements MemberClient {
     private ManagedChannel channel;
 
     GrpcMemberClient(MemberAddress address, Duration timeout, Channels channels, Executor callbacks) {
+        if (timeout.isNegative() || timeout.isZero()) {
+            throw new IllegalArgumentException("timeout " + timeout + " is not positive");
+        }
         this.address = address;
         this.timeout = timeout;
         this.channels = channels;

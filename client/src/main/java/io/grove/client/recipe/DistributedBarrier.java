@@ -30,6 +30,10 @@ public final class DistributedBarrier {
      * @param party the name of this party, without {@code /}
      */
     public CompletableFuture<Void> arrive(String party) {
+        return RecipePaths.ifName(party, () -> pass(party));
+    }
+
+    private CompletableFuture<Void> pass(String party) {
         CompletableFuture<Void> opened = gate.opened();
         CompletableFuture<Created> marked = new NamedEphemeral(client, gate.mark(party)).create(null, mark -> mark);
         var unused = marked.thenCompose(mark -> gate.openIfComplete())

@@ -26,7 +26,7 @@ public final class DistributedLatch {
      * @param party its name, without {@code /}
      */
     public CompletableFuture<Void> report(String party) {
-        return gate.report(party).thenApply(isOpen -> null);
+        return RecipePaths.ifName(party, () -> gate.report(party).thenApply(isOpen -> null));
     }
 
     /** Completes when the latch is open. Fails with SESSION_EXPIRED or CLOSED if the session ends first. */

@@ -53,7 +53,7 @@ public final class DistributedLock {
 
     DistributedLock(GroveClient client, String path, Claim claim) {
         this.client = client;
-        this.path = path;
+        this.path = RecipePaths.checked(path);
         this.claim = claim;
     }
 

@@ -35,6 +35,7 @@ public final class DistributedMultiLock {
         if (paths.isEmpty() || new HashSet<>(paths).size() < paths.size()) {
             throw new IllegalArgumentException("the paths " + paths + " are empty or contain a duplicate");
         }
+        paths.forEach(RecipePaths::checked);
         this.client = client;
         this.paths = paths;
         this.claim = claim;

@@ -28,7 +28,7 @@ public final class DistributedReadWriteLock {
 
     private DistributedReadWriteLock(GroveClient client, String path, Naming naming) {
         this.client = client;
-        this.path = path;
+        this.path = RecipePaths.checked(path);
         this.naming = naming;
     }
 

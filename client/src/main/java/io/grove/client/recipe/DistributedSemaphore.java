@@ -31,7 +31,7 @@ public final class DistributedSemaphore {
             throw new IllegalArgumentException("permits " + permits + " is not within 1 to " + PERMITS_MAX);
         }
         this.client = client;
-        this.path = path;
+        this.path = RecipePaths.checked(path);
         this.permits = permits;
     }
 

@@ -46,7 +46,7 @@ final class Gate {
             throw new IllegalArgumentException("parties " + parties + " is below 1");
         }
         this.client = client.patient();
-        this.path = path;
+        this.path = RecipePaths.checked(path);
         this.parties = parties;
     }
 

@@ -40,7 +40,7 @@ public final class GroupMembership {
      */
     public GroupMembership(GroveClient client, String path) {
         this.client = client;
-        this.path = path;
+        this.path = RecipePaths.checked(path);
     }
 
     /**
@@ -48,10 +48,12 @@ public final class GroupMembership {
      * at most twice the session timeout plus 2 s, or until {@code leave} or a cancellation. Fails with NODE_EXISTS
      * after the wait, and immediately for a persistent znode or a member of this session. Failures are also logged.
      *
+     * @param name the name of the member, without {@code /}
      * @param data what others can read about the member
      */
     public CompletableFuture<Void> join(String name, byte[] data) {
-        CompletableFuture<Void> joined = new NamedEphemeral(client, path + "/" + name).create(data, created -> null);
+        CompletableFuture<Void> joined = RecipePaths.ifName(
+                name, () -> new NamedEphemeral(client, path + "/" + name).create(data, created -> null));
         var unused = joined.whenComplete((done, failure) -> {
             if (failure != null && !joined.isCancelled() && !Failures.isSessionOver(failure)) {
                 LOG.warn("event=group_not_joined path={} name={} reason=\"{}\"", path, name, failure.getMessage());
@@ -62,7 +64,7 @@ public final class GroupMembership {
 
     /** Leaves. Does nothing if there is no such member, or if the member belongs to another session. */
     public CompletableFuture<Void> leave(String name) {
-        return new NamedEphemeral(client, path + "/" + name).delete();
+        return RecipePaths.ifName(name, () -> new NamedEphemeral(client, path + "/" + name).delete());
     }
 
     /** The names of the current members, sorted. */

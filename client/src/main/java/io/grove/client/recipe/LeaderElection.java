@@ -39,7 +39,7 @@ public final class LeaderElection {
 
     private LeaderElection(GroveClient client, String path, byte[] name, Claim claim) {
         this.client = client;
-        this.path = path;
+        this.path = RecipePaths.checked(path);
         this.name = name;
         this.claim = claim;
     }

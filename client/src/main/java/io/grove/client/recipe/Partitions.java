@@ -67,7 +67,7 @@ public final class Partitions implements AutoCloseable {
             throw new IllegalArgumentException("count " + count + " is below 1");
         }
         this.client = client;
-        this.path = path;
+        this.path = RecipePaths.checked(path);
         this.member = member;
         this.count = count;
         this.listener = listener;

@@ -45,7 +45,7 @@ public final class WorkQueue {
     /** @param path a znode for this queue only, which is created if missing */
     public WorkQueue(GroveClient client, String path) {
         this.client = client.patient();
-        this.path = path;
+        this.path = RecipePaths.checked(path);
     }
 
     /** Adds a task; completes with the path of its znode when it is in the queue, exactly once. */

@@ -11,6 +11,7 @@ import io.grove.client.Credential;
 import io.grove.client.DeleteOptions;
 import io.grove.client.DeleteTreeOptions;
 import io.grove.client.GroveClient;
+import io.grove.client.GroveException;
 import io.grove.client.Identity;
 import io.grove.client.Operation;
 import io.grove.client.OperationResult;
@@ -32,6 +33,7 @@ import io.grove.client.WatchMode;
 import io.grove.client.WatchOptions;
 import io.grove.client.internal.request.CallTrace;
 import io.grove.client.internal.request.ErrorMapping;
+import io.grove.client.internal.request.PathRules;
 import io.grove.client.internal.request.PendingRequest;
 import io.grove.client.internal.request.PendingRequest.Lifetime;
 import io.grove.client.internal.request.Promise;
@@ -44,12 +46,14 @@ import io.grove.client.internal.request.RootMapping;
 import io.grove.client.internal.request.WatchRegistry;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -166,18 +170,27 @@ public final class StreamClient extends Reads implements GroveClient {
     @Override
     public CompletableFuture<Watch> addWatch(
             String path, WatchMode mode, WatchOptions options, WatchListener listener) {
-        var entry = watches.register(path, mode, options, listener, lifetime);
+        var entry = watches.register(path, mode, options, Objects.requireNonNull(listener, "listener"), lifetime);
         return call(path, entry, () -> RequestMapping.addWatch(entry), response -> new Handle(entry));
     }
 
     @Override
     public CompletableFuture<Void> removeWatches(String path, WatchListener listener) {
-        return remove(watches.find(lifetime, entry -> entry.path.equals(path) && entry.listener.equals(listener)));
+        return removeAt(path, entry -> entry.listener.equals(listener));
     }
 
     @Override
     public CompletableFuture<Void> removeWatches(String path) {
-        return remove(watches.find(lifetime, entry -> entry.path.equals(path)));
+        return removeAt(path, entry -> true);
+    }
+
+    private CompletableFuture<Void> removeAt(String path, Predicate<WatchRegistry.Entry> which) {
+        try {
+            PathRules.check(path);
+        } catch (IllegalArgumentException e) {
+            return CompletableFuture.failedFuture(ErrorMapping.badArguments(path, e));
+        }
+        return remove(watches.find(lifetime, entry -> entry.path.equals(path) && which.test(entry)));
     }
 
     @Override
@@ -244,7 +257,7 @@ public final class StreamClient extends Reads implements GroveClient {
 
     @Override
     public void addSessionListener(SessionListener listener) {
-        status.addListener(listener);
+        status.addListener(Objects.requireNonNull(listener, "listener"));
     }
 
     @Override
@@ -282,6 +295,10 @@ public final class StreamClient extends Reads implements GroveClient {
 
     @Override
     public CompletableFuture<SessionHandover> leave(Duration linger) {
+        if (Objects.requireNonNull(linger, "linger").isNegative()) {
+            return CompletableFuture.failedFuture(
+                    new GroveException(GroveException.Reason.BAD_ARGUMENTS, "linger " + linger + " is negative"));
+        }
         return connection.leave(linger).copy();
     }
 

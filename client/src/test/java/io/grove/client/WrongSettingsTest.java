@@ -1,0 +1,56 @@
+package io.grove.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.grove.Grove;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
+
+/** Wrong settings are rejected at once, and a secret in the wrong place is not quoted. */
+class WrongSettingsTest {
+    private static final String SECRET = "hunter2";
+
+    @Test
+    void aMisplacedSecretIsRejectedWithoutQuotingIt() {
+        List<ThrowingCallable> mistakes = List.of(
+                () -> ClientConfig.of("app:" + SECRET + "@a:4101"),
+                () -> ClientConfig.of("app:" + SECRET + "/,x@a:4101"),
+                () -> ClientConfig.of("grove://a:4101?token=" + SECRET),
+                () -> ClientConfig.of("grove-secret-" + SECRET),
+                () -> MemberAddress.parse("app:" + SECRET + "@a:4101"),
+                () -> Credential.digest("grove-secret-" + SECRET, "app"),
+                () -> TokenSource.ofFile(Path.of("eyJ" + SECRET + ".e30.x")),
+                () -> ClientTls.trusting(Path.of("ca")).showing(Path.of("-----BEGIN PRIVATE KEY----- " + SECRET)));
+
+        assertThat(mistakes)
+                .allSatisfy(mistake -> assertThat(catchThrowable(mistake))
+                        .isInstanceOf(IllegalArgumentException.class)
+                        .hasMessageNotContaining(SECRET)
+                        .hasNoCause());
+    }
+
+    @Test
+    void similarSettingsThatAreCorrectAreAccepted() {
+        assertThat(ClientConfig.of("grove-secret-1:4101/team@example").root().path())
+                .isEqualTo("/team@example");
+    }
+
+    @Test
+    void halfACredentialIsRejected() {
+        assertThatThrownBy(() -> Credential.digest("app", null)).hasMessage("password");
+        assertThatThrownBy(() -> Credential.digest("app", "")).hasMessageContaining("both a user name and a password");
+        assertThatThrownBy(() -> Credential.digest("", SECRET)).hasMessageContaining("both a user name and a password");
+    }
+
+    @Test
+    void aNegativeTimeoutIsRejected() {
+        assertThatThrownBy(() -> Grove.member(MemberAddress.parse("a:1"), Duration.ofSeconds(-1))
+                        .close())
+                .hasMessageContaining("not positive");
+    }
+}
