@@ -16,6 +16,9 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class Delays {
     private static final long NO_THREAD_MS = 100;
+    /** The timer's thread ends after this long without a task, so that it does not outlive the clients. */
+    private static final long IDLE_SECONDS = 5;
+
     private static final AtomicInteger STARTED = new AtomicInteger();
 
     /** Has one thread per running task, and no threads while idle. */
@@ -27,6 +30,8 @@ final class Delays {
 
     static {
         TIMER.setRemoveOnCancelPolicy(true);
+        TIMER.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
+        TIMER.allowCoreThreadTimeOut(true);
     }
 
     private Delays() {}
