@@ -8,6 +8,7 @@ import io.grpc.Status;
 import io.grpc.StatusOr;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -52,8 +53,10 @@ final class ServiceResolver extends NameResolver {
      */
     private void report(Listener2 listener, Throwable failure) {
         if (!isKnown && !isShutdown) {
-            listener.onError(
-                    Status.UNAVAILABLE.withDescription("services are not known").withCause(failure));
+            Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
+            listener.onError(Status.UNAVAILABLE
+                    .withDescription("services are not known: " + cause.getMessage())
+                    .withCause(cause));
         }
     }
 
@@ -63,11 +66,14 @@ final class ServiceResolver extends NameResolver {
                 .filter(address -> !address.isUnresolved())
                 .map(EquivalentAddressGroup::new)
                 .toList();
+        String whyEmpty = found.isEmpty()
+                ? "no instance of " + service + " is running"
+                : "no host name of " + service + " can be resolved, such as "
+                        + found.get(0).getHostString();
         return ResolutionResult.newBuilder()
                 .setAddressesOrError(
                         addresses.isEmpty()
-                                ? StatusOr.fromStatus(
-                                        Status.UNAVAILABLE.withDescription("no instance of " + service + " is running"))
+                                ? StatusOr.fromStatus(Status.UNAVAILABLE.withDescription(whyEmpty))
                                 : StatusOr.fromValue(addresses))
                 .build();
     }

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 public final class ServiceDirectory implements AutoCloseable {
     private final LastingClient client;
-    private final String path;
+    private final String prefix;
     private final TreeCache<Object> addresses;
     private final Map<String, List<Consumer<List<InetSocketAddress>>>> listeners = new ConcurrentHashMap<>();
 
@@ -38,7 +38,7 @@ public final class ServiceDirectory implements AutoCloseable {
      */
     public ServiceDirectory(LastingClient client, String path) {
         this.client = client;
-        this.path = path;
+        this.prefix = RecipePaths.prefix(RecipePaths.checked(path));
         // Each znode gets a distinct value, so that the cache reports an instance that restarts under the same name.
         this.addresses =
                 new TreeCache<>(client, path, data -> Optional.of(new Object()), this::changed, this::becameKnown);
@@ -64,10 +64,13 @@ public final class ServiceDirectory implements AutoCloseable {
         if (service.isEmpty() || service.indexOf('/') >= 0) {
             throw new IllegalArgumentException("'" + service + "' is not a valid service name");
         }
-        return path + "/" + service + "/";
+        return prefix + service + "/";
     }
 
-    /** The unresolved addresses of the running instances, in a fixed order. */
+    /**
+     * The unresolved addresses of the running instances, in a fixed order. Until the directory has been read, waits and
+     * fails like {@link TreeCache#values()}.
+     */
     public List<InetSocketAddress> instances(String service) {
         String directory = directory(service);
         return addresses.values().tailMap(directory).keySet().stream()
@@ -116,8 +119,8 @@ public final class ServiceDirectory implements AutoCloseable {
 
     private void changed(List<Change<Object>> changes) {
         changes.stream()
-                .filter(change -> change.path().length() > path.length())
-                .map(change -> change.path().substring(path.length() + 1).split("/", 2)[0])
+                .filter(change -> change.path().length() > prefix.length())
+                .map(change -> change.path().substring(prefix.length()).split("/", 2)[0])
                 .distinct()
                 // Skips services without listeners, because the first changes can arrive during the constructor, before
                 // `addresses` is assigned.

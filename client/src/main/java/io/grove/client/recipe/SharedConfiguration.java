@@ -29,6 +29,7 @@ import org.slf4j.LoggerFactory;
 public final class SharedConfiguration<T> implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SharedConfiguration.class);
 
+    private final LastingClient client;
     private final String path;
     private final Function<Map<String, String>, T> parser;
     private final Consumer<T> listener;
@@ -51,6 +52,7 @@ public final class SharedConfiguration<T> implements AutoCloseable {
      */
     public SharedConfiguration(
             LastingClient client, String path, Function<Map<String, String>, T> parser, Consumer<T> listener) {
+        this.client = client;
         this.path = path;
         this.parser = parser;
         this.listener = listener;
@@ -69,9 +71,10 @@ public final class SharedConfiguration<T> implements AutoCloseable {
 
         @Override
         public void changed(List<Change<String>> changes) {
+            String prefix = RecipePaths.prefix(path);
             for (Change<String> change : changes) {
-                if (change.path().length() > path.length()) {
-                    String key = change.path().substring(path.length() + 1);
+                if (change.path().length() > prefix.length()) {
+                    String key = change.path().substring(prefix.length());
                     change.after().ifPresentOrElse(text -> present.put(key, text), () -> present.remove(key));
                 }
             }
@@ -121,7 +124,9 @@ public final class SharedConfiguration<T> implements AutoCloseable {
     public T get() {
         T value = current;
         if (value == null) {
-            throw new IllegalStateException("the configuration " + path + " has no value yet");
+            String problem =
+                    client.client().connectionProblem().map(why -> "; " + why).orElse("");
+            throw new IllegalStateException("the configuration " + path + " has no value yet" + problem);
         }
         return value;
     }

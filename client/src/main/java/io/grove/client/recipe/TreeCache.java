@@ -31,6 +31,7 @@ public final class TreeCache<T> implements AutoCloseable {
     private final Listener<T> listener;
     private final SessionUser sessions = new Sessions();
     private final CompletableFuture<Void> loaded = new CompletableFuture<>();
+    private final FirstRead firstRead;
     private final Runnable updated;
     private @Nullable TreeCacheUpdater<T> updater;
     private boolean isClosed;
@@ -98,6 +99,7 @@ public final class TreeCache<T> implements AutoCloseable {
         this.listener = listener;
         this.updated = updated;
         this.tree = new CachedTree<>(value, listener::refused);
+        this.firstRead = new FirstRead(client, path, client.client().requestTimeout());
         client.onSession(sessions);
     }
 
@@ -115,14 +117,32 @@ public final class TreeCache<T> implements AutoCloseable {
         return loaded.copy();
     }
 
-    /** The value of a znode. */
+    /** The value of a znode, by its full path. Waits and fails like {@link #values()}. */
     public Optional<T> get(String znode) {
-        return tree.get(znode);
+        firstRead.require();
+        Optional<T> value = tree.get(znode);
+        if (value.isEmpty()) {
+            RecipePaths.checked(znode);
+        }
+        return value;
     }
 
-    /** All values by path, from one state of the ensemble. An immutable copy. */
+    /**
+     * All values by path, from one state of the ensemble. An immutable copy.
+     *
+     * <p>A new cache waits here for its first read, except on the callback thread, and only until the request timeout
+     * has elapsed since its creation. As long as no read has succeeded, this method throws REQUEST_TIMEOUT, or the
+     * exception of {@link #loaded()}.
+     */
     public SortedMap<String, T> values() {
+        firstRead.require();
         return tree.values();
+    }
+
+    /** Returns whether {@link #loaded()} reports this failure. */
+    private boolean failLoading(GroveException why) {
+        firstRead.failed(why);
+        return loaded.completeExceptionally(why);
     }
 
     private final class Sessions implements SessionUser {
@@ -133,7 +153,7 @@ public final class TreeCache<T> implements AutoCloseable {
 
         @Override
         public void closed(GroveException why) {
-            loaded.completeExceptionally(why);
+            failLoading(why);
         }
     }
 
@@ -160,6 +180,7 @@ public final class TreeCache<T> implements AutoCloseable {
 
         @Override
         public void reached(List<Change<T>> changes) {
+            firstRead.succeeded();
             synchronized (TreeCache.this) {
                 if (isClosed) {
                     return;
@@ -176,9 +197,9 @@ public final class TreeCache<T> implements AutoCloseable {
         public void failed(GroveException why) {
             if (why.reason() == GroveException.Reason.CLOSED) {
                 if (client.isLast(session)) {
-                    loaded.completeExceptionally(why);
+                    failLoading(why);
                 }
-            } else if (!loaded.completeExceptionally(why)) {
+            } else if (!failLoading(why)) {
                 LOG.warn("event=cache_behind path={} reason=\"{}\"", path, why.getMessage());
             }
         }
@@ -196,6 +217,6 @@ public final class TreeCache<T> implements AutoCloseable {
         if (last != null) {
             last.end();
         }
-        loaded.completeExceptionally(new GroveException(GroveException.Reason.CLOSED, "the cache is closed"));
+        failLoading(new GroveException(GroveException.Reason.CLOSED, "the cache is closed"));
     }
 }
