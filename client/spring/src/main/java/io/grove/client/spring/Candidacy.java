@@ -24,11 +24,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Campaigns in one election in each session, and again after each loss of leadership or failed attempt. Until the
- * election's first answer, but for at most {@link Answers#LIMIT}, it does not claim that this instance is not the
+ * election's first answer, but for at most 10 s, it does not claim that this instance is not the
  * leader. Thread-safe.
  */
 final class Candidacy {
     private static final Logger LOG = LoggerFactory.getLogger(Candidacy.class);
+    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(10);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
     private static final int FAILURES_PER_LOG_LINE = 30;
 
@@ -36,8 +37,11 @@ final class Candidacy {
     private final String path;
     private final ApplicationName name;
 
-    /** Completes with true when this instance is elected, is behind another or has failed; with false at the limit. */
-    private final CompletableFuture<Boolean> isAnswered = new CompletableFuture<>();
+    /** Completes with the first answer, or at the time limit. */
+    private final CompletableFuture<Void> waitIsOver = new CompletableFuture<>();
+
+    /** Whether this instance has been elected, has been behind another, or has been rejected. */
+    private volatile boolean isAnswered;
 
     private final AtomicInteger failuresInARow = new AtomicInteger();
     private volatile @Nullable Leadership leadership;
@@ -46,15 +50,15 @@ final class Candidacy {
         this.client = client;
         this.path = path;
         this.name = name;
-        Timers.unlessDone(isAnswered, Answers.LIMIT, () -> isAnswered.complete(false));
+        Timers.unlessDone(waitIsOver, ANSWER_LIMIT, () -> waitIsOver.complete(null));
         client.onSession(this::campaign);
     }
 
     /** This instance's leadership, if that is certain. */
     Optional<Leadership> leadership() {
         // The answer arrives on the callback thread, so that thread cannot wait for it.
-        if (!isAnswered.isDone() && !client.client().onCallbackThread()) {
-            isAnswered.join();
+        if (!waitIsOver.isDone() && !client.client().onCallbackThread()) {
+            waitIsOver.join();
         }
         return Optional.ofNullable(leadership).filter(Leadership::isCertain);
     }
@@ -64,17 +68,19 @@ final class Candidacy {
      * wrong credential: this instance would never lead. An ensemble that is unreachable may just be down.
      */
     void requireUsable() {
-        boolean hasAnswer = isAnswered.join();
+        waitIsOver.join();
         GroveClient session = client.client();
-        if (session.state() == SessionState.CLOSED) {
-            throw new SetupException("cannot join the election " + path + ": " + Answers.whyMissing(session));
+        boolean isClosed = session.state() == SessionState.CLOSED;
+        String problem = session.connectionProblem().orElse("the member has not responded");
+        if (isClosed) {
+            throw new SetupException("cannot join the election " + path + ": " + problem);
         }
-        if (!hasAnswer && session.connectionProblem().isPresent()) {
+        if (!isAnswered) {
             LOG.error(
                     "event=election_unanswered path={} reason=\"{}\": @LeaderOnly methods are skipped until this"
                             + " instance is connected and elected",
                     path,
-                    Answers.whyMissing(session));
+                    problem);
         }
     }
 
@@ -87,15 +93,20 @@ final class Candidacy {
             } else {
                 failed(session, failure instanceof CompletionException ? failure.getCause() : failure);
             }
-            isAnswered.complete(true);
+            answered();
         });
         // A session's requests take effect in order, so this read sees the candidate's znode.
         var unusedRead = name.inspect(session.patient(), path).thenAccept(candidates -> {
             if (isBehindAnother(session, candidates)) {
                 joined();
-                isAnswered.complete(true);
+                answered();
             }
         });
+    }
+
+    private void answered() {
+        isAnswered = true;
+        waitIsOver.complete(null);
     }
 
     private static boolean isBehindAnother(GroveClient session, List<Child> candidates) {

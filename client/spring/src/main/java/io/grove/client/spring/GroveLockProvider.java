@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
+import io.grove.client.recipe.DistributedLock;
 import io.grove.client.recipe.DistributedLock.Held;
 import io.grove.client.recipe.LastingClient;
 import java.net.URLEncoder;
@@ -44,7 +45,7 @@ public final class GroveLockProvider implements LockProvider {
         GroveClient session = client.client();
         Optional<Held> lock;
         try {
-            lock = Answers.lockIfFree(session, znode, name);
+            lock = Locks.acquireIfFree(new DistributedLock(session, znode).withName(name.toString()));
         } catch (GroveException e) {
             throw new LockException("the job " + job.getName() + " is not run: " + e.getMessage(), e);
         }

@@ -120,7 +120,7 @@ public final class GroveLockRegistry implements ExpirableLockRegistry<Lock> {
         }
 
         private Optional<Held> acquireIfFree() {
-            return Answers.lockIfFree(client.client(), znode, application);
+            return Locks.acquireIfFree(lockOfAll());
         }
 
         @Override
