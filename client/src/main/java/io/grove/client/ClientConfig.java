@@ -149,8 +149,8 @@ public record ClientConfig(
             return of(MemberAddress.parseList(Root.withoutRoots(members)))
                     .withRoot(Root.ofServers(members).path());
         } catch (IllegalArgumentException e) {
-            MisplacedSecrets.rejectInAddress(
-                    members); // A password with ',' or '/' was split, and may be quoted in part.
+            // A password with ',' or '/' was split, and may be quoted in part.
+            MisplacedSecrets.rejectInAddress(members);
             throw e;
         }
     }

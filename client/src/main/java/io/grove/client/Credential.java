@@ -22,13 +22,10 @@ public record Credential(String scheme, byte[] proof) {
 
     /**
      * A user name and password. The ensemble computes the hash that ACLs contain. Throws
-     * {@link IllegalArgumentException} if either is empty, or if the name is a {@link UserSecret}.
+     * {@link IllegalArgumentException} if the name is a {@link UserSecret}.
      */
     public static Credential digest(String user, String password) {
-        if (Objects.requireNonNull(user, "user").isEmpty()
-                || Objects.requireNonNull(password, "password").isEmpty()) {
-            throw new IllegalArgumentException("a digest credential needs both a user name and a password");
-        }
+        Objects.requireNonNull(password, "password");
         if (user.startsWith(UserSecret.PREFIX)) {
             throw new IllegalArgumentException("the user name is a secret; the name comes first, then the secret");
         }

@@ -38,13 +38,12 @@ class WrongSettingsTest {
     void similarSettingsThatAreCorrectAreAccepted() {
         assertThat(ClientConfig.of("grove-secret-1:4101/team@example").root().path())
                 .isEqualTo("/team@example");
+        assertThat(Credential.digest("app", "")).isEqualTo(Credential.parse("digest:app:"));
     }
 
     @Test
     void halfACredentialIsRejected() {
         assertThatThrownBy(() -> Credential.digest("app", null)).hasMessage("password");
-        assertThatThrownBy(() -> Credential.digest("app", "")).hasMessageContaining("both a user name and a password");
-        assertThatThrownBy(() -> Credential.digest("", SECRET)).hasMessageContaining("both a user name and a password");
     }
 
     @Test

@@ -149,25 +149,22 @@ public final class DistributedLock {
     /**
      * Waits for the lock for this time; returns empty if the ensemble says that it is still taken. If the ensemble has
      * not answered by then, or the client is disconnected, waits up to 2 s more, and then throws REQUEST_TIMEOUT. A
-     * limit of zero takes the lock if it is free, and waits up to 10 s for the answer.
+     * limit of zero or less takes the lock if it is free, and waits up to 10 s for the answer.
      *
-     * <p>Also throws the exceptions of {@link #acquireAsync()}, and {@link IllegalArgumentException} for a negative
-     * limit. Must not be called on the callback thread.
+     * <p>Also throws the exceptions of {@link #acquireAsync()}. Must not be called on the callback thread.
      */
     public Optional<Held> tryAcquire(Duration limit) throws InterruptedException {
         if (client.onCallbackThread()) {
             throw new IllegalStateException("called on the callback thread, which would deadlock");
         }
-        if (limit.isNegative()) {
-            throw new IllegalArgumentException("the limit " + limit + " is negative; use zero for no waiting");
-        }
+        long limitNanos = TimeUnit.NANOSECONDS.convert(limit); // A null limit must fail before a contender is created.
         QueueSlot contender = contender();
         CompletableFuture<Held> acquisition = held(contender);
         try {
             try {
-                return Optional.of(acquisition.get(TimeUnit.NANOSECONDS.convert(limit), TimeUnit.NANOSECONDS));
+                return Optional.of(acquisition.get(limitNanos, TimeUnit.NANOSECONDS));
             } catch (TimeoutException e) {
-                return answer(contender, acquisition, limit.isZero() ? RESPONSE_TIMEOUT : GRACE)
+                return answer(contender, acquisition, limitNanos > 0 ? GRACE : RESPONSE_TIMEOUT)
                         .get();
             }
         } catch (InterruptedException e) {

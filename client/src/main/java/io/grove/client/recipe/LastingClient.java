@@ -129,18 +129,16 @@ public final class LastingClient implements AutoCloseable {
         }
         retries.succeeded();
         var unused = expired.closeAsync();
-        LOG.warn("event=session_renewed"); // It has the level of the expiry, so that a log shows both or neither.
         due.forEach(setUp -> ApplicationCode.run(() -> setUp.accept(next)));
         follow(next);
         var unusedConnected = next.connected().whenComplete((session, failure) -> {
             if (failure == null) {
+                // It has the level of the expiry, so that a log shows both or neither.
+                LOG.warn("event=session_renewed");
                 openRetries.succeeded();
             } else if (!Failures.isSessionOver(failure) && !Failures.is(failure, Reason.AUTH_FAILED)) {
-                // A new client closes itself after a token or TLS problem. This configuration has worked before, so
-                // retry with another client.
-                LOG.warn(
-                        "event=session_not_renewed reason=\"{}\"",
-                        Failures.cause(failure).getMessage());
+                // A new client closes itself after a token or TLS problem, and logs that. This configuration has worked
+                // before, so retry with another client.
                 openRetries.later(() -> renew(next));
             }
         });

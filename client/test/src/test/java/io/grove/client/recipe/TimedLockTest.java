@@ -70,9 +70,10 @@ class TimedLockTest {
     }
 
     @Test
-    void aNegativeLimitIsRejected(GroveClient client) {
-        assertThatThrownBy(() -> new DistributedLock(client, "/lock").tryAcquire(Duration.ofSeconds(-1)))
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("negative");
+    void aDeadlineThatHasPassedMeansNoWaiting(GroveClient one, GroveClient two) throws Exception {
+        Duration remaining = Duration.ofSeconds(-1);
+
+        assertThat(new DistributedLock(one, "/lock").tryAcquire(remaining)).isPresent();
+        assertThat(new DistributedLock(two, "/lock").tryAcquire(remaining)).isEmpty();
     }
 }
