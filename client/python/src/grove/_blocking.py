@@ -60,12 +60,10 @@ class Engine:
     def close(self) -> None:
         if not self.loop.is_closed:
             try:
-                self.loop.run(self.client.close())
-            except BaseException:  # Retry after an interrupt; a second one leaves the session to expire.
-                self.loop.run(self.client.close())
+                self.loop.close(self.client.close, self.client._close_limit())
+            except BaseException:  # Wait again after an interrupt; after a second one, the thread continues alone.
+                self.loop.close(self.client.close, self.client._close_limit())
                 raise
-            finally:
-                self.loop.close()
 
 
 class Engines:

@@ -65,7 +65,7 @@ class Held(grove.Held):
     def release(self) -> None:  # type: ignore[override]
         """Release this acquisition from any thread, and wait up to 2 s for the confirmation. May be repeated."""
         self._release_soon()
-        if limit := self._release_limit():
+        if self._loop.can_be_awaited and (limit := self._release_limit()):
             removed = Signal()
             self._loop.soon(lambda: self._own.when_removed(removed.send))
             removed.wait(limit)

@@ -10,6 +10,7 @@ import contextlib
 import contextvars
 import inspect
 import os
+import sys
 import threading
 from dataclasses import dataclass
 from types import FrameType
@@ -98,9 +99,17 @@ class Blocks(Generic[T]):
     """The `with` blocks of one lock object that have not released their acquisitions. Thread-safe."""
 
     def __init__(self) -> None:
-        self._mutex = threading.RLock()  # Reentrant: garbage collection can close a generator, and its block, anytime.
+        self._mutexes: dict[int, threading.RLock] = {}
         self._open: list[_Block[T]] = []
         self._unmatched_exits = 0
+
+    @property
+    def _mutex(self) -> threading.RLock:
+        """Reentrant, because garbage collection can close a generator, and its block, at any time.
+
+        A fork or interpreter shutdown stops other threads, even one that holds the mutex, so a new mutex is used then.
+        """
+        return threading.RLock() if sys.is_finalizing() else self._mutexes.setdefault(os.getpid(), threading.RLock())
 
     def reject_nesting(self, site: Site) -> None:
         """Raise `RuntimeError` if this site runs inside one of the blocks."""

@@ -6,13 +6,16 @@ import asyncio
 import contextlib
 import os
 import selectors
-from collections.abc import Callable, Coroutine
+import sys
+import time
+from collections.abc import Awaitable, Callable, Coroutine
 from typing import Any, TypeVar
 
 from grove import _threads, errors
 
 T = TypeVar("T")
 _CHECK_INTERVAL = 1.0  # Waiting calls poll this often, as a call that races with `close` never completes.
+_STOP_MARGIN = 5.0
 
 
 def _selector() -> selectors.BaseSelector:
@@ -29,13 +32,20 @@ def _stays_with_parent() -> errors.ClosedError:
     return errors.ClosedError(text, "CLOSED")
 
 
+def _shutting_down() -> errors.ClosedError:
+    return errors.ClosedError("the client is closed, because the interpreter is shutting down", "CLOSED")
+
+
 class Loop:
     """Runs coroutines for other threads of the process that created it."""
 
     def __init__(self) -> None:
+        if sys.is_finalizing():  # A new thread would never start.
+            raise _shutting_down()
         self._pid = os.getpid()
         self._loop = asyncio.SelectorEventLoop(_selector())
         self._stopped: list[_threads.Signal] = []
+        self._stopping: asyncio.Task[None] | None = None
         try:
             self._join = _threads.start("grove", self._run_forever)
         except RuntimeError:
@@ -54,6 +64,15 @@ class Loop:
     def is_closed(self) -> bool:
         return self._loop.is_closed()
 
+    @property
+    def can_be_awaited(self) -> bool:
+        """Whether the loop runs while the caller waits.
+
+        Its thread is frozen during interpreter shutdown, and is absent in a forked child. The caller may also be that
+        thread itself, because garbage collection runs finalizers in any thread.
+        """
+        return not sys.is_finalizing() and self._pid == os.getpid() and asyncio._get_running_loop() is not self._loop
+
     def soon(self, action: Callable[[], object]) -> None:
         """Schedule an action in the loop, before all later calls, without waiting. Does nothing when the loop is
         closed.
@@ -64,9 +83,13 @@ class Loop:
 
     def run(self, work: Coroutine[Any, Any, T], undo: Callable[[T], None] | None = None) -> T:
         """Wait for a result. An exception in the caller cancels the work; `undo` receives a result that is too late."""
-        if self._pid != os.getpid():
+        if not self.can_be_awaited:
             work.close()
-            raise _stays_with_parent()
+            if self._pid != os.getpid():
+                raise _stays_with_parent()
+            if sys.is_finalizing():
+                raise _shutting_down()
+            raise RuntimeError("a blocking call cannot run in the client's own thread, for example in a log handler")
         started: list[asyncio.Task[T]] = []
         done = _threads.Signal()
 
@@ -94,14 +117,28 @@ class Loop:
             work.close()
         raise errors.ClosedError("the client is closed", "CLOSED")
 
-    def close(self) -> None:
-        """End the thread."""
-        stopped = _threads.Signal()
-        self._stopped.append(stopped)
-        try:
-            self.run(self._loop.shutdown_asyncgens())
-        finally:
-            self.soon(self._loop.stop)
-            while not self.is_closed:
+    def close(self, last_work: Callable[[], Awaitable[None]] | None = None, limit: float = 0) -> None:
+        """End the thread after `last_work`, which takes at most `limit` seconds.
+
+        The wait is bounded, because the thread may be blocked, for example by a logging lock that the caller holds.
+        """
+
+        def begin() -> None:
+            self._stopping = self._stopping or self._loop.create_task(self._stop(last_work))
+
+        self.soon(begin)
+        if self.can_be_awaited:
+            stopped, end = _threads.Signal(), time.monotonic() + limit + _STOP_MARGIN
+            self._stopped.append(stopped)
+            while not self.is_closed and time.monotonic() < end:
                 stopped.wait(_CHECK_INTERVAL)
-            self._join()
+            if self.is_closed:
+                self._join()
+
+    async def _stop(self, last_work: Callable[[], Awaitable[None]] | None) -> None:
+        try:
+            if last_work:
+                await last_work()
+            await self._loop.shutdown_asyncgens()
+        finally:
+            self._loop.call_later(0, self._loop.stop)  # Calls that have just ended still deliver their results.

@@ -144,8 +144,11 @@ class Client(Calls):
         Cancelling the call does not stop the closing.
         """
         if self._link and self._link.pid == os.getpid():
-            limit = self._link.session.lease.timeout
-            await self._link.close(min(limit, (self._request_timeout or limit) * 0.9))
+            await self._link.close(self._close_limit())
+
+    def _close_limit(self) -> float:
+        limit = self._link.session.lease.timeout if self._link else 0
+        return min(limit, (self._request_timeout or limit) * 0.9)
 
     async def __aenter__(self) -> Client:
         """Open the session."""
