@@ -43,7 +43,7 @@ async def test_the_ways_to_name_a_root(ensemble: Ensemble) -> None:
 
 async def test_no_path_leaves_the_root(ensemble: Ensemble) -> None:
     async with ensemble.client() as whole, ensemble.client(root="/wall/in") as client:
-        with pytest.raises(grove.NoNodeError, match=r"no znode \(above the root\) /wall$"):
+        with pytest.raises(grove.NoNodeError, match=r"no znode \(above the root\) /wall .*root is /wall/in"):
             await client.create("/")
         create = op.create("/own", b"/wall/in/own", parents=grove.CreateParents.PERSISTENT)
         assert (await client.commit(create))[0].path == (await whole.commit(create))[0].path == "/own"

@@ -19,10 +19,11 @@ from urllib.parse import unquote
 from h2 import events
 from h2.config import H2Configuration
 from h2.connection import H2Connection
+from h2.errors import ErrorCodes
 from h2.exceptions import H2Error
 from h2.settings import SettingCodes
 
-from grove import _threads, errors
+from grove import _causes, _threads, errors
 
 _PREFIX = struct.Struct(">BI")  # Before each message: whether it is compressed, and its length.
 _MESSAGE_BYTES_MAX = 64 << 20
@@ -81,6 +82,7 @@ class Call(asyncio.Protocol):
         self._transport: asyncio.Transport | None = None
         self._received = _Buffer()
         self._headers: dict[Any, Any] = {}
+        self._is_accepted = False
         self._is_ready = False
         self._end: errors.GroveError | None = None
         self._readable = asyncio.Event()
@@ -95,6 +97,7 @@ class Call(asyncio.Protocol):
         name = host.removesuffix(".") if self._tls else None  # Certificates omit the trailing dot.
         try:
             connected = await _connect(host, int(port))
+            self._is_accepted = True
             await asyncio.get_running_loop().create_connection(
                 lambda: self, sock=connected, ssl=self._tls, server_hostname=name
             )
@@ -190,20 +193,28 @@ class Call(asyncio.Protocol):
         elif isinstance(event, events.StreamEnded):
             self._finish(self._status())
         elif isinstance(event, events.StreamReset | events.ConnectionTerminated):
-            self._broken(f"the call was ended with {event.error_code!r}")
+            if event.error_code == ErrorCodes.INADEQUATE_SECURITY and not self._tls:
+                self._finish(errors._break(f"member {self._member}: {_causes.TLS_REQUIRED}", "TLS_FAILED"))
+            else:
+                self._broken(f"the call was ended with {event.error_code!r}")
 
     def _status(self) -> errors.GroveError:
         code = self._headers.get("grpc-status")
         if code is None:
-            return errors._of_status(self._member, "UNAVAILABLE", f"HTTP status {self._headers.get(':status')}")
+            status = str(self._headers.get(":status"))
+            hint = "" if status.startswith("5") or status in ("413", "429") else f"; {_causes.WRONG_PORT}"
+            return errors._of_status(self._member, "UNAVAILABLE", f"HTTP status {status}{hint}")
         text = "it closed the stream" if code == "0" else unquote(self._headers.get("grpc-message", ""))
+        if _STATUS.get(code) == "UNIMPLEMENTED":
+            text += f"; {_causes.WRONG_PORT}"
         details = base64.b64decode(self._headers.get("grpc-status-details-bin", "") + "==")
         return errors._of_status(self._member, _STATUS.get(code, f"status {code}"), text, details)
 
     def _broken(self, why: Exception | str) -> None:
-        is_tls = isinstance(why, ssl.SSLError) and not isinstance(why, ssl.SSLEOFError)
-        text = f"member {self._member}: UNAVAILABLE: {str(why) or repr(why)}"
-        self._finish(errors._break(text, "TLS_FAILED" if is_tls else "REQUEST_TIMEOUT"))
+        is_tls = _causes.is_tls(why)
+        is_foreign = self._is_accepted and not self._is_ready and not is_tls
+        text = _causes.before_http2(why, bool(self._tls)) if is_foreign else _causes.describe(why)
+        self._finish(errors._break(f"member {self._member}: {text}", "TLS_FAILED" if is_tls else "REQUEST_TIMEOUT"))
 
     def _finish(self, why: errors.GroveError) -> None:
         self._end = self._end or why

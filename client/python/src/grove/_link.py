@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import contextvars
+import logging
 import os
 import time
 from collections.abc import Coroutine
@@ -17,6 +18,7 @@ from grove._session import Session, Settings
 from grove._states import State, States
 from grove._watches import Watches
 
+_LOG = logging.getLogger("grove")
 _CANCELLATION_DELAY_MAX = 1.0
 
 
@@ -26,8 +28,9 @@ class Link:
     def __init__(self, settings: Settings, is_lasting: bool) -> None:
         self.pid = os.getpid()
         self.states = States()
+        self.outage = settings.outage
         self.kept = Kept() if is_lasting else None
-        self.watches = Watches(lambda request: self.session.send_of_stream(request))
+        self.watches = Watches(lambda request: self.session.send_of_stream(request), self.outage)
         self._settings = settings
         self.joins: WeakValueDictionary[str, asyncio.Event] = WeakValueDictionary()  # Per path; stops a waiting `join`.
         self.leaves: WeakValueDictionary[str, asyncio.Task[None]] = WeakValueDictionary()
@@ -48,6 +51,9 @@ class Link:
                 self.watches.next_session()
                 self.in_background(self.kept.restore(self.session))
                 return
+        elif self.states.current is not State.CONNECTING and not isinstance(session.end, errors.ClosedError):
+            _LOG.warning("event=client_ended reason=%r", str(session.end))  # An idle client has no call to fail.
+        self.outage.stop()
         self.watches.end(session.end)
         self.states.change(State.CLOSED, session.id)
 

@@ -100,9 +100,7 @@ class Requests:
                         Pending(request, on_late_response=on_late_response, observer=observer)
                     )
         except TimeoutError:
-            session = self._opened()
-            detail = "" if session.is_connected else f": {session.problem}"
-            text = f"no answer within {self._request_timeout} s{detail}"
+            text = f"no answer within {self._request_timeout} s: {self._linked().outage}"
             if request.write_number:
                 raise errors.OutcomeUnknownError(text, "OUTCOME_UNKNOWN") from None
             raise errors.RequestTimeoutError(text, "REQUEST_TIMEOUT") from None

@@ -16,6 +16,7 @@ from google.protobuf.duration_pb2 import Duration
 from grove import _root, errors
 from grove._lease import Heartbeats, Lease
 from grove._members import Members
+from grove._outage import Outage
 from grove._stream import Stream
 from grove._timeout import timeout
 from grove._tokens import Supplier, Tokens
@@ -30,7 +31,6 @@ _REOPEN_DELAY_MAX = 0.2  # Maximum random delay before a new session, as many se
 _CONTROL_BYTES_MAX = 128
 _GOAWAY_SOON = 1.0
 _GOAWAY_PAUSE_MAX = 60.0
-_NO_RESPONSE = "no member has answered yet: are the addresses right, and does the client use TLS if the members do?"
 _PROXY_LIMIT = "a proxy probably limits the size of requests or responses (in nginx: client_max_body_size)"
 # These errors concern the session or the stream, not the request, which is resent.
 _ENDS_STREAM = frozenset({"SESSION_EXPIRED", "SESSION_MOVED", "WRITE_OUT_OF_ORDER"})
@@ -43,6 +43,7 @@ class Settings:
     """What all sessions of a client have in common."""
 
     members: Members
+    outage: Outage
     dial: Callable[[str], Stream]
     name: str
     timeout: float
@@ -66,6 +67,8 @@ class Session:
         `changed` is called after each change of `is_connected`, and when the session ends.
         """
         self._members = settings.members
+        self._outage = settings.outage
+        self._address = settings.members.current  # The member of the current stream.
         self._dial = settings.dial
         self._changed = changed
         self._is_first = former is None
@@ -81,7 +84,6 @@ class Session:
         self.turns = TurnWatches()
         self.last_zxid: int = former.last_zxid if former else 0
         self.is_connected = False
-        self.problem: errors.GroveError = errors.RequestTimeoutError(_NO_RESPONSE, "REQUEST_TIMEOUT")
         self.end: errors.GroveError | None = None
         self._tls_failures = 0
         self._closing_since: int | None = None
@@ -151,35 +153,40 @@ class Session:
                 await self._fetch_token(self._tokens)
                 renewal = asyncio.create_task(self._tokens.renew(), name="grove-tokens")
             while not self._gives_up_closing():
+                self._address = self._successor.member if self._successor else self._members.current
+                self._outage.waiting(self._address)
                 try:
-                    if await self._serve(self._successor or self._dial(self._members.current)):
+                    if await self._serve(self._successor or self._dial(self._address)):
                         is_left_open = False
                         return
                     self.window.broken(is_break=False)
                     continue
-                except errors.GroveError as problem:
-                    self.problem = problem
-                _LOG.info("event=stream_ended reason=%r", str(self.problem))
+                except errors.GroveError as failure:
+                    problem = failure
+                _LOG.info("event=stream_ended reason=%r", str(problem))
+                self._outage.failed(self._address, problem)
                 self._report_suspension()
-                if self._rejection or self._is_final(self.problem):
-                    end, is_left_open = self.problem, False
-                    return
-                if self.problem.reason == "OVERLOADED":
-                    self.window.overloaded()
-                if (culprit := self.window.broken(self.problem._is_break)) and await self._give_up(culprit):
+                if self._rejection or self._is_final(problem):
+                    is_tls = problem.reason == "TLS_FAILED"  # Every address has failed, each for its own reason.
+                    end = errors.TlsError(str(self._outage), problem.reason) if is_tls else problem
                     is_left_open = False
                     return
-                retry_after = re.fullmatch("[0-9]{1,9}", self.problem.metadata.get("retry_after_ms", ""))
+                if problem.reason == "OVERLOADED":
+                    self.window.overloaded()
+                if (culprit := self.window.broken(problem._is_break)) and await self._give_up(culprit):
+                    is_left_open = False
+                    return
+                retry_after = re.fullmatch("[0-9]{1,9}", problem.metadata.get("retry_after_ms", ""))
                 delay = self._members.failed(self.lease.timeout, self.lease.remaining(), self.window.stalled_streams)
                 await asyncio.sleep(max(delay, int(retry_after[0]) / 1000 if retry_after else 0))
-        except errors.GroveError as problem:  # The first token could not be fetched.
-            end = problem
+        except errors.GroveError as failure:  # The first token could not be fetched.
+            end = failure
         except Exception as bug:
             _LOG.exception("event=client_defect")
             end = errors.GroveError(f"internal error in the client: {bug!r}")
         finally:
             if is_left_open and self._credential:
-                _LOG.warning("event=session_left_to_expire session=%d reason=%r", self.id, str(self.problem))
+                _LOG.warning("event=session_left_to_expire session=%d reason=%r", self.id, str(self._outage))
             if self._successor:
                 self._successor.close()
             self._finish(self._rejection or end)
@@ -203,19 +210,18 @@ class Session:
         self.lease.ended()
         request = session_pb2.CloseSessionRequest(session=self._credential)
         token = self._tokens.newest if self._tokens else ""
-        with contextlib.suppress(errors.GroveError, TimeoutError):  # If closing fails, the session expires.
+        with contextlib.suppress(errors.GroveError):  # If closing fails, the session expires.
             await self._dial(self._members.current).unary("CloseSession", request, self.lease.timeout / 3, token)
         return True
 
     async def _fetch_token(self, tokens: Tokens) -> None:
         """A failing token source is fatal only for the first session; a later session has its predecessor's token."""
-        previous_problem, self.problem = self.problem, _waiting("the token source has not answered yet")
+        self._outage.waiting("", "the token source has not answered yet")
         try:
             await tokens.fetch()
         except errors.GroveError:
             if self._is_first:
                 raise
-        self.problem = previous_problem
 
     def _gives_up_closing(self) -> bool:
         """Whether `close` has tried every address, and the session would expire about now anyway."""
@@ -317,7 +323,7 @@ class Session:
         self._follow_zone(stream, opened.zone_advice)
         if self._tokens:
             self._tokens.restart()
-            self.problem = _waiting("the member has not accepted the token yet")
+            self._outage.waiting(stream.member, f"member {stream.member} has not accepted the token yet")
         else:
             self._ready()
         interval, limit = self.lease.timeout / 3, _seconds(opened.confirmation_limit)
@@ -357,6 +363,7 @@ class Session:
             return
         self.window.attached(self.watches.carry_over())
         self.is_connected = True
+        self._outage.connected(self._address)
         if not self.opened.done():
             self.opened.set_result(None)
         self._changed()
@@ -367,11 +374,13 @@ class Session:
         if not response.HasField("error"):
             self._ready()
             return
-        self.problem = errors.of_answer(response.error)
+        problem = errors.of_answer(response.error)
+        if not self.is_connected:
+            self._outage.failed(self._address, problem)
         self._report_suspension()
-        _LOG.warning("event=token_refused reason=%r", str(self.problem))
-        if self.problem.reason == "TOKEN_EXPIRED" and self._is_first and not self.opened.done():
-            self._rejection, self._closing_since = self.problem, 0
+        _LOG.warning("event=token_refused reason=%r", str(problem))
+        if problem.reason == "TOKEN_EXPIRED" and self._is_first and not self.opened.done():
+            self._rejection, self._closing_since = problem, 0
 
     async def _read(self, stream: Stream, heartbeats: Heartbeats, is_confirming: bool) -> None:
         """Process the frames of the member until it closes the session or ends the stream.
@@ -488,10 +497,6 @@ class Session:
         Closing does not wait for a valid token, only for the response to a token that was already sent.
         """
         return self.window.is_empty if self.is_connected else not (self._tokens and self._tokens.xid)
-
-
-def _waiting(text: str) -> errors.GroveError:
-    return errors.RequestTimeoutError(text, "REQUEST_TIMEOUT")
 
 
 def _seconds(span: Duration) -> float:

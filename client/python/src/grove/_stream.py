@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import ssl
 
 from google.protobuf.message import DecodeError, Message
@@ -53,13 +52,17 @@ class Stream:
 
     async def unary(self, method: str, request: Message, limit: float, token: str = "") -> None:
         """Make one call of the session service instead of opening the stream, and close the connection."""
-        with contextlib.closing(self):
+        try:
             async with timeout(limit):
                 await self.call.connect()
                 metadata = (("authorization", f"Bearer {token}"),) if token else self._metadata
                 self.call.begin(f"/grove.v1.SessionService/{method}", metadata)
                 await self.call.write(request.SerializeToString(), is_last=True)
                 await self.call.read()
+        except TimeoutError:
+            raise self.failure("does not answer") from None
+        finally:
+            self.close()
 
     def failure(self, what: str) -> errors.GroveError:
         """Return the reason to try another member."""

@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from types import TracebackType
 
 from grove import errors
+from grove._outage import Outage
 from grove._timeout import timeout
 from grove._window import Pending
 from grove.model import Stat
@@ -82,8 +83,7 @@ class Watch:
         except BaseException as failure:
             self._remove()
             if isinstance(failure, TimeoutError):
-                text = f"the watch was not registered within {self._timeout} s"
-                raise errors.RequestTimeoutError(text, "REQUEST_TIMEOUT") from None
+                raise self._watches.outage.timeout(f"the watch was not registered within {self._timeout} s") from None
             raise
         return self
 
@@ -175,8 +175,9 @@ class Watches:
     resumes from `_complete` and skips what it has delivered of the next zxid.
     """
 
-    def __init__(self, send: Callable[[session_pb2.Request], Pending | None]) -> None:
+    def __init__(self, send: Callable[[session_pb2.Request], Pending | None], outage: Outage) -> None:
         self._send = send
+        self.outage = outage
         self._all: dict[int, Watch] = {}
         self._last_id = 0
         self._complete = 0

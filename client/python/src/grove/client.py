@@ -17,6 +17,7 @@ from grove._claim import PERMITS_MAX, Claim, Role
 from grove._counter import Counter
 from grove._link import Link
 from grove._members import Members, is_address
+from grove._outage import Outage
 from grove._session import Settings
 from grove._states import State
 from grove._stream import Stream
@@ -113,17 +114,14 @@ class Client(Calls):
 
     async def open(self) -> Client:
         """Open the session. Raises `RequestTimeoutError` when no member responds in time."""
-        session = self._begin().session
+        link = self._begin()
         try:
             async with time_limit(self._request_timeout):
-                await asyncio.shield(session.opened)
+                await asyncio.shield(link.session.opened)
         except BaseException as failure:
-            problem = session.problem
             await self.close()
             if isinstance(failure, TimeoutError):
-                raise errors.RequestTimeoutError(
-                    f"could not open a session in time: {problem}", "REQUEST_TIMEOUT"
-                ) from None
+                raise link.outage.timeout("could not open a session in time") from None
             raise
         return self
 
@@ -131,8 +129,10 @@ class Client(Calls):
         """Begin to open the session; calls wait for it."""
         if self._link:
             raise RuntimeError("a client can be opened only once")
-        members = Members(self._addresses, self._learn_members)
-        settings = Settings(members, self._dial, self._name, self._session_timeout, self._token, self._root, self._zone)
+        members, outage = Members(self._addresses, self._learn_members), Outage(self._addresses)
+        settings = Settings(
+            members, outage, self._dial, self._name, self._session_timeout, self._token, self._root, self._zone
+        )
         self._link = Link(settings, self._is_lasting)
         return self._link
 

@@ -108,7 +108,7 @@ class ClosedError(GroveError, reason="CLOSED"):
 
 
 class TlsError(GroveError, reason="TLS_FAILED"):
-    """No member could be reached over TLS: check the certificates."""
+    """No member could be reached: only one side uses TLS, or a certificate is not accepted."""
 
 
 def of_answer(error: common_pb2.Error) -> GroveError:

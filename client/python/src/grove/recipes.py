@@ -228,7 +228,8 @@ class Group:
         )
         leaving.add_done_callback(lambda _: leaving.cancelled() or leaving.exception())  # Marks the error as retrieved.
         if not (await asyncio.wait({leaving}, timeout=self._client._request_timeout))[0]:
-            raise errors.OutcomeUnknownError(f"no answer within {self._client._request_timeout} s", "OUTCOME_UNKNOWN")
+            text = f"no answer within {self._client._request_timeout} s: {link.outage}"
+            raise errors.OutcomeUnknownError(text, "OUTCOME_UNKNOWN")
         leaving.result()
 
     async def _delete_own(self, path: str) -> None:
