@@ -7,9 +7,9 @@ from collections.abc import Callable, Generator
 from types import TracebackType
 
 import grove
-from grove._blocking import Engines, PerProcess
+from grove._blocking import Engine, Engines, PerProcess
 from grove._blocking_locks import Shared
-from grove._loop import Loop
+from grove._outage import ANSWER_GRACE
 from grove._timeout import timeout as time_limit
 
 
@@ -20,9 +20,10 @@ class Watch:
     registered before the body, which can then read the state first, without missing a change.
     """
 
-    def __init__(self, loop: Loop, watch: grove.Watch) -> None:
+    def __init__(self, engine: Engine, watch: grove.Watch) -> None:
         """Created by `Client.watch`."""
-        self._loop = loop
+        self._client = engine.client
+        self._loop = engine.loop
         self._watch = watch
         self._is_entered = False
 
@@ -45,12 +46,28 @@ class Watch:
                 yield self.next()
 
     def next(self, timeout: float | None = None) -> grove.Change:
-        """Wait for the next change of a registered watch; raises `TimeoutError` after `timeout` seconds."""
+        """Wait for the next change of a registered watch; raises `TimeoutError` after `timeout` seconds.
+
+        A client that is disconnected by then waits up to 2 s more, and raises `RequestTimeoutError` if it still is.
+        """
         return self._loop.run(self._next(timeout), self._watch._put_back)
 
     async def _next(self, timeout: float | None) -> grove.Change:
-        async with time_limit(timeout):
-            return await self._watch.next()
+        watch = self._watch
+        with contextlib.suppress(TimeoutError):
+            async with time_limit(timeout):
+                return await watch.next()
+        if not self._client.is_connected:
+            try:
+                async with time_limit(ANSWER_GRACE):
+                    await self._client._without_timeout().sync()  # The missed changes arrive before its response.
+            except TimeoutError:
+                raise watch._watches.outage.timeout(f"no answer within {timeout} s") from None
+        if watch._unread or watch._failure:
+            return await watch.next()
+        if not watch._watches.has(watch):
+            raise grove.ClosedError("the watch is removed, because its block has ended", "CLOSED")
+        raise TimeoutError(f"no change within {timeout} s")
 
     def __call__(self) -> grove.Change:
         """Wait for the next change."""

@@ -107,6 +107,8 @@ class Watch:
         while not self._unread:
             if self._failure:
                 raise self._failure
+            if self._registered is None:
+                raise RuntimeError("the watch is not registered: use it in `with`, `async with` or a loop")
             self._changed.clear()
             await self._changed.wait()
         change = self._unread.popleft()
@@ -226,6 +228,9 @@ class Watches:
             pending = self._send(session_pb2.Request(remove_watch=which))
             if pending:
                 pending.answer.add_done_callback(_ignore)
+
+    def has(self, watch: Watch) -> bool:
+        return watch._request.watch_id in self._all
 
     def complete_up_to(self, zxid: int) -> None:
         """All events up to this zxid were received."""

@@ -15,7 +15,9 @@ from grove import errors, operations
 from grove._blocks import Blocks, block_site
 from grove._calls import Calls
 from grove._claim import Claim, Role
+from grove._deadline import Deadline, NotFreeError
 from grove._held import Held, Loss, OwnZnode, with_retries
+from grove._outage import ANSWER_GRACE
 from grove._queue import Queue
 from grove._timeout import timeout as time_limit
 from grove._watches import ChangeType
@@ -54,23 +56,28 @@ class Lock:
         self._path = path.rstrip("/")
         self._claim = claim or self._claim
         self._prefix = self._claim.prefix(naming)
-        self._waits = timeout is None or timeout > 0
-        self._timeout = timeout if self._waits else client._request_timeout
+        self._timeout = timeout
         self._data = self._claim.data(naming) or frozen(data)
         self._blocks: Blocks[Held] = Blocks()
 
     async def acquire(self) -> Held:
         """Wait for the lock, which is held until `release` is called on the result.
 
-        Raises `TimeoutError` when the lock is not free in time, and `BadArgumentsError` when the path is in use as
-        another kind: lock, election or semaphore.
+        Raises `TimeoutError` when the ensemble says that the lock is not free in time, and `RequestTimeoutError` when
+        it has not answered 2 s later. Raises `BadArgumentsError` when the path is in use as another kind: lock,
+        election or semaphore.
         """
         client = self._client._of_session()
+        limit = self._client._request_timeout if self._timeout == 0 else self._timeout and self._timeout + ANSWER_GRACE
         try:
-            async with time_limit(self._timeout):
-                own = await self._acquire(client)
-        except Exception:
+            async with time_limit(limit):
+                own = await self._acquire(client, Deadline(self._timeout))
+        except Exception as failure:
             await asyncio.sleep(0)  # Send the znode's deletion before the caller's next request.
+            if isinstance(failure, NotFreeError):
+                raise TimeoutError(f"{self._path or '/'} is not free") from None
+            if isinstance(failure, TimeoutError):
+                raise client._linked().outage.timeout(f"no answer about {self._path or '/'} within {limit} s") from None
             raise
         loss = Loss(client._opened().lease)
         return Held(own, loss, client._linked().in_background(own.guard(loss)))
@@ -93,7 +100,7 @@ class Lock:
         if ended:
             await ended[-1].release()  # The last release's confirmation implies the earlier ones.
 
-    async def _acquire(self, client: Calls) -> OwnZnode:
+    async def _acquire(self, client: Calls, deadline: Deadline) -> OwnZnode:
         """Create the contender's znode and wait for the lock. On cancellation, the znode is deleted once it exists."""
         path, mode = f"{self._path}/{self._prefix}", CreateMode.EPHEMERAL_SEQUENTIAL
         operation = operations.create(path, self._data, mode=mode, parents=CreateParents.CONTAINER)
@@ -105,47 +112,46 @@ class Lock:
         created = await client._apply(operation, lambda late: OwnZnode(client, late).abandon(), observer)
         own = OwnZnode(client, created, turn)
         try:
-            if not await self._wait_for_grant(own):
-                await with_retries(lambda: self._read_until_acquired(client, own))
+            if not await self._wait_for_grant(own, deadline):
+                await with_retries(lambda: self._read_until_acquired(client, own, deadline))
             await client._opened().until_lease_valid()
         except BaseException:
             own.abandon()
             raise
         return own
 
-    async def _wait_for_grant(self, own: OwnZnode) -> bool:
+    async def _wait_for_grant(self, own: OwnZnode, deadline: Deadline) -> bool:
         """Wait for the member's notification. Returns False if the contender has to read the queue instead."""
         if not own.turn:
             return False
-        if not own.turn.decided.is_set():
-            self._fail_unless_waiting()
-            await own.turn.decided.wait()
+        while not own.turn.decided.is_set():  # The end of the stream also sets it, so this answer is current.
+            deadline.check()
+            await deadline.wait(own.turn.decided.wait())
         return own.turn.is_acquired and not own.turn.over.is_set()
 
-    async def _read_until_acquired(self, client: Calls, own: OwnZnode) -> None:
+    async def _read_until_acquired(self, client: Calls, own: OwnZnode, deadline: Deadline) -> None:
         queue = Queue(client, self._path)
         while awaited := await self._awaited(queue, own):
-            self._fail_unless_waiting()
-            if queue.has_unreadable:
-                await asyncio.sleep(_POLL_INTERVAL)
-            elif self._claim.permits > 1:  # Deleting any other contender can free a permit.
-                watch = client.watch(self._path or "/", recursive=True, depth=1, types=[ChangeType.DELETED])
-                async with watch:
-                    while await self._awaited(queue, own) and not queue.has_unreadable:
-                        await watch.next()
-                        watch._take_all()
-            else:
-                await queue.wait_behind(awaited, own)
+            deadline.check()
+            await deadline.wait(self._until_changed(client, queue, own, awaited))
+
+    async def _until_changed(self, client: Calls, queue: Queue, own: OwnZnode, awaited: str) -> None:
+        """Return when the contender may have acquired the lock."""
+        if queue.has_unreadable:
+            await asyncio.sleep(_POLL_INTERVAL)
+        elif self._claim.permits > 1:  # Deleting any other contender can free a permit.
+            async with client.watch(self._path or "/", recursive=True, depth=1, types=[ChangeType.DELETED]) as watch:
+                while await self._awaited(queue, own) and not queue.has_unreadable:
+                    await watch.next()
+                    watch._take_all()
+        else:
+            await queue.wait_behind(awaited, own)
 
     async def _awaited(self, queue: Queue, own: OwnZnode) -> str | None:
         awaited = await queue.awaited(self._claim, own.path.rpartition("/")[2])
         if not await own.mzxid():
             raise errors.NoNodeError(f"the znode {own.path} was deleted by another client", "NO_NODE")
         return awaited
-
-    def _fail_unless_waiting(self) -> None:
-        if not self._waits:
-            raise TimeoutError(f"{self._path} is not free")
 
 
 class Election(Lock):

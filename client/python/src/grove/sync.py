@@ -181,7 +181,7 @@ class Client:
         watch = engine.client.watch(
             path, recursive=recursive, types=types, with_data=with_data, depth=depth, from_zxid=from_zxid
         )
-        return Watch(engine.loop, watch)
+        return Watch(engine, watch)
 
     def election(self, path: str, name: bytes | None = None, *, naming: grove.Naming = grove.Naming.GROVE) -> Election:
         """Return a candidate for the election at this path; `with` waits until it leads."""
