@@ -104,6 +104,10 @@ class Engines:
             if engine := self._all.peek():
                 engine.close()
 
+    def check(self, make: Callable[[Client], object]) -> None:
+        """Create a recipe and discard it, so that a wrong argument fails now and not at the recipe's first use."""
+        make(self._first)
+
     @property
     def is_unopened(self) -> bool:
         return self._all is None

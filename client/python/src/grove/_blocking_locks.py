@@ -10,12 +10,13 @@ from types import TracebackType
 from typing import ParamSpec, TypeVar
 
 import grove
-from grove import _lazy_bodies
+from grove import _arguments, _lazy_bodies
 from grove._blocking import Engine, Engines
 from grove._blocks import Blocks, block_site
 from grove._held import Loss
 from grove._loop import Loop
 from grove._threads import Signal
+from grove._usage import explained_acquire
 
 T = TypeVar("T")
 P = ParamSpec("P")
@@ -37,6 +38,8 @@ class Lost:
 
         The caller's thread reads the clock, so the wait ends with the lease even if the client's thread is blocked.
         """
+        if not (isinstance(timeout, int | float) and timeout < 0):  # Like an `Event`, it accepts an elapsed time limit.
+            _arguments.time_limit(timeout)
         deadline = math.inf if timeout is None else time.monotonic() + timeout
         signal = Signal()
         try:
@@ -107,12 +110,17 @@ class Shared:
 
     def __init__(self, engines: Engines, make: Callable[[grove.Client], grove.Lock]) -> None:
         """Created by `Client`."""
+        engines.check(make)
         self._engines = engines
         self._make = make
         self._blocks: Blocks[Held] = Blocks()
 
+    @explained_acquire
     def acquire(self) -> Held:
         """Wait for the lock or the leadership, which lasts until `release` is called on the result."""
+        return self._acquire()
+
+    def _acquire(self) -> Held:
         attempt = Attempt(self._engines.get(), self._make)
         try:
             return attempt.acquire()
@@ -124,7 +132,7 @@ class Shared:
         """Wait for the lock or the leadership. An exception from a signal handler leaves no znode behind."""
         site = block_site()
         self._blocks.reject_nesting(site)
-        held = self.acquire()
+        held = self._acquire()
         try:
             self._blocks.enter(site, held)
         except BaseException:

@@ -7,6 +7,7 @@ from collections.abc import Callable, Generator
 from types import TracebackType
 
 import grove
+from grove import _arguments
 from grove._blocking import Engine, Engines, PerProcess
 from grove._blocking_locks import Shared
 from grove._outage import ANSWER_GRACE
@@ -50,7 +51,7 @@ class Watch:
 
         A client that is disconnected by then waits up to 2 s more, and raises `RequestTimeoutError` if it still is.
         """
-        return self._loop.run(self._next(timeout), self._watch._put_back)
+        return self._loop.run(self._next(_arguments.time_limit(timeout)), self._watch._put_back)
 
     async def _next(self, timeout: float | None) -> grove.Change:
         watch = self._watch
@@ -94,7 +95,7 @@ class Group:
     def __init__(self, engines: Engines, path: str) -> None:
         """Created by `Client.group`."""
         self._engines = engines
-        self._path = path
+        self._path = _arguments.path(path)
 
     def join(self, name: str, data: bytes | None = None) -> None:
         """Join until `leave` or the end of the session; a client with `lasting=True` rejoins in each new session."""
@@ -123,7 +124,7 @@ class Counter:
     def __init__(self, engines: Engines, path: str) -> None:
         """Created by `Client.counter`."""
         self._engines = engines
-        self._path = path
+        self._path = _arguments.path(path)
 
     def add(self, delta: int = 1) -> int:
         """Add exactly once, and return the sum."""
@@ -140,7 +141,7 @@ class Cache:
     def __init__(self, engines: Engines, path: str) -> None:
         """Created by `Client.cache`."""
         self._engines = engines
-        self._path = path
+        self._path = _arguments.path(path)
         self._caches: PerProcess[grove.Cache] | None = None
         self._is_closed = False
 

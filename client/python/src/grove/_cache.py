@@ -8,7 +8,7 @@ import logging
 from collections.abc import AsyncGenerator, Iterator, Mapping
 from types import TracebackType
 
-from grove import errors
+from grove import _arguments, errors
 from grove._calls import Calls
 from grove._held import with_retries
 from grove._watches import Change, ChangeType, Watch
@@ -39,7 +39,7 @@ class Snapshot(Mapping[str, Znode]):
 
     def children(self, path: str) -> list[str]:
         """Return the names of a znode's children, sorted; empty when it does not exist."""
-        return sorted(self._children.get(path.rstrip("/"), ()))
+        return sorted(self._children.get(_arguments.path(path).rstrip("/"), ()))
 
     @functools.cached_property
     def _children(self) -> dict[str, list[str]]:
@@ -60,7 +60,7 @@ class Cache:
     def __init__(self, client: Calls, path: str) -> None:
         """Created by `Client.cache`."""
         self._client = client
-        self._path = path
+        self._path = _arguments.path(path)
         self._snapshot = Snapshot({})
         self._zxid = 0
         self._end: errors.GroveError | None = errors.ClosedError("the cache is not open", "CLOSED")
@@ -116,11 +116,20 @@ class Cache:
 
     def get(self, path: str) -> Znode | None:
         """Return a znode by its full path; None when it does not exist."""
-        return self.snapshot().get(path)
+        if (znode := self.snapshot().get(path)) is None:
+            self._reject_outside(path)
+        return znode
 
     def children(self, path: str) -> list[str]:
         """Return the names of a znode's children, sorted; empty when it does not exist."""
+        self._reject_outside(_arguments.path(path).rstrip("/") or "/")
         return self.snapshot().children(path)
+
+    def _reject_outside(self, path: str) -> None:
+        """The cache cannot know whether a znode outside its subtree exists."""
+        is_valid = _arguments.path(path) == "/" or _arguments.PATH.fullmatch(path)
+        if not is_valid or not f"{path}/".startswith(f"{self._path.rstrip('/')}/"):
+            raise _arguments.bad_path(path, f"is not a valid path at or below {self._path}, which this cache holds")
 
     async def changes(self) -> AsyncGenerator[Snapshot, None]:
         """Yield the state now, and again after every change; changes in quick succession may be coalesced."""

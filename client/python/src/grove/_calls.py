@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import AsyncGenerator, Iterable
 from typing import Any
 
-from grove import errors, operations
+from grove import _arguments, errors, operations
 from grove._requests import Requests
+from grove._usage import with_explained_options
 from grove._watches import ChangeType, Watch
 from grove.model import (
     Acl,
@@ -36,6 +37,7 @@ _FILTERS = {
 _PAGE_MAX = 10_000
 
 
+@with_explained_options
 class Calls(Requests):
     """The znode operations on which recipes are built. `Client` opens the session and adds the recipes."""
 
@@ -71,7 +73,7 @@ class Calls(Requests):
         ephemeral in each new session, until it deletes the znode itself.
         """
         operation = operations.create(path, data, mode=mode, parents=parents, acl=acl, ttl=ttl, if_exists=if_exists)
-        if not keep:
+        if not _arguments.flag("keep", keep):
             return await self._apply(operation)
         kept = self._linked().kept
         if not kept or mode is not CreateMode.EPHEMERAL or if_exists is not IfExists.FAIL:
@@ -103,7 +105,7 @@ class Calls(Requests):
         The error is that of the operation that failed; its index is in `metadata["failed_operation"]`.
         """
         request = tree_pb2.CommitRequest()
-        for operation in commit:
+        for operation in map(_operation, commit):
             getattr(request.operations.add(), operation.name).CopyFrom(operation.request)
         response = await self._request(session_pb2.Request(commit=request))
         results = zip(commit, response.commit.results, strict=True)
@@ -118,7 +120,7 @@ class Calls(Requests):
         at_zxid: int | None = None,
     ) -> Znode:
         """Read a znode, in a state at least as recent as `min_zxid`, or in the historical state at `at_zxid`."""
-        request = tree_pb2.GetRequest(path=path, read=_read(consistency, min_zxid, at_zxid))
+        request = tree_pb2.GetRequest(path=_arguments.path(path), read=_read(consistency, min_zxid, at_zxid))
         return operations.znode((await self._request(session_pb2.Request(get=request))).get)
 
     async def exists(
@@ -130,7 +132,7 @@ class Calls(Requests):
         at_zxid: int | None = None,
     ) -> Stat | None:
         """Return the metadata of a znode, or None when it does not exist."""
-        request = tree_pb2.ExistsRequest(path=path, read=_read(consistency, min_zxid, at_zxid))
+        request = tree_pb2.ExistsRequest(path=_arguments.path(path), read=_read(consistency, min_zxid, at_zxid))
         return operations.stat((await self._request(session_pb2.Request(exists=request))).exists)
 
     async def children(
@@ -142,7 +144,7 @@ class Calls(Requests):
         at_zxid: int | None = None,
     ) -> list[str]:
         """Return the names of all children, sorted, as of one zxid."""
-        request = tree_pb2.ListChildrenRequest(path=path, read=_read(consistency, min_zxid, at_zxid))
+        request = tree_pb2.ListChildrenRequest(path=_arguments.path(path), read=_read(consistency, min_zxid, at_zxid))
         return await self._all_children(request)
 
     async def _all_children(self, request: tree_pb2.ListChildrenRequest) -> list[str]:
@@ -167,16 +169,18 @@ class Calls(Requests):
         `after` and `before` are bounds of the names. `ephemeral` selects only the ephemerals, or, if False, only the
         other children.
         """
-        if limit is not None and limit < 1:
+        if limit is not None and _arguments.integer("limit", limit) < 1:
             raise ValueError("the limit must be at least 1")
         request = tree_pb2.ListChildrenRequest(
-            path=path,
+            path=_arguments.path(path),
             with_stat=True,
-            with_data=with_data,
+            with_data=_arguments.flag("with_data", with_data),
             after=after,
             before=before,
-            order=tree_pb2.CHILD_ORDER_DESCENDING if descending else tree_pb2.CHILD_ORDER_ASCENDING,
-            filter=_FILTERS[ephemeral],
+            order=tree_pb2.CHILD_ORDER_DESCENDING
+            if _arguments.flag("descending", descending)
+            else tree_pb2.CHILD_ORDER_ASCENDING,
+            filter=_FILTERS[None if ephemeral is None else _arguments.flag("ephemeral", ephemeral)],
             page_size=min(limit or 0, _PAGE_MAX),
             read=_read(consistency, min_zxid, at_zxid),
         )
@@ -199,7 +203,12 @@ class Calls(Requests):
     ) -> AsyncGenerator[Entry, None]:
         """Yield a znode and its descendants down to `depth` levels, as of one zxid: a parent before its children."""
         read = _read(consistency, min_zxid, at_zxid)
-        request = tree_pb2.ScanRequest(path=path, depth=depth, with_data=with_data, read=read)
+        request = tree_pb2.ScanRequest(
+            path=_arguments.path(path),
+            depth=_arguments.optional_integer("depth", depth),
+            with_data=_arguments.flag("with_data", with_data),
+            read=read,
+        )
         async for page in self._pages("scan", request):
             for node in page.scan.nodes:
                 yield Entry._of(node.path, node)
@@ -213,7 +222,7 @@ class Calls(Requests):
     ) -> list[Any]:
         """Run several `get` and `exists` `operations` at one zxid; returns the result or the error of each."""
         request = tree_pb2.BatchReadRequest(read=_read(consistency, min_zxid, at_zxid))
-        for operation in reads:
+        for operation in map(_operation, reads):
             if operation.name not in ("get", "exists"):
                 raise ValueError(f"{operation.name} is allowed only in a commit; read accepts get and exists")
             getattr(request.operations.add(), operation.name).CopyFrom(operation.request)
@@ -227,22 +236,30 @@ class Calls(Requests):
         self, path: str, *, consistency: Consistency = Consistency.SESSION, min_zxid: int = 0
     ) -> Descendants:
         """Return a znode's descendant count, and the total data size of the znode and its descendants."""
-        request = tree_pb2.CountDescendantsRequest(path=path, read=_read(consistency, min_zxid))
+        request = tree_pb2.CountDescendantsRequest(path=_arguments.path(path), read=_read(consistency, min_zxid))
         response = (await self._request(session_pb2.Request(count_descendants=request))).count_descendants
         return Descendants(response.descendants, response.data_bytes)
 
     async def ephemerals(self, path: str = "/") -> list[str]:
         """Return the paths of this session's ephemerals at and below a path, sorted."""
-        pages = self._pages("list_ephemerals", tree_pb2.ListEphemeralsRequest(path=path))
+        pages = self._pages("list_ephemerals", tree_pb2.ListEphemeralsRequest(path=_arguments.path(path)))
         return [found async for page in pages for found in page.list_ephemerals.paths]
 
     async def get_acl(self, path: str) -> Acl:
         """Read the ACL of a znode."""
-        return Acl._of((await self._request(session_pb2.Request(get_acl=tree_pb2.GetAclRequest(path=path)))).get_acl)
+        return Acl._of(
+            (
+                await self._request(session_pb2.Request(get_acl=tree_pb2.GetAclRequest(path=_arguments.path(path))))
+            ).get_acl
+        )
 
     async def set_acl(self, path: str, acl: Iterable[AclEntry], *, aversion: int | None = None) -> Stat:
         """Set the ACL of a znode. Raises `BadVersionError` if a given `aversion` does not match."""
-        request = tree_pb2.SetAclRequest(path=path, acl=acl_message(acl), expected_aversion=aversion)
+        request = tree_pb2.SetAclRequest(
+            path=_arguments.path(path),
+            acl=acl_message(acl),
+            expected_aversion=_arguments.optional_integer("aversion", aversion),
+        )
         return Stat.of((await self._request(session_pb2.Request(set_acl=request))).set_acl.stat)
 
     async def who_am_i(self) -> list[Identity]:
@@ -252,17 +269,20 @@ class Calls(Requests):
 
     async def set_quota(self, path: str, quota: Quota | None) -> None:
         """Set the quota of a path, which need not exist; None removes it."""
-        request = tree_pb2.SetQuotaRequest(path=path, quota=quota._message() if quota else None)
+        _arguments.instance("quota", quota, Quota | None, "a grove.Quota or None")
+        request = tree_pb2.SetQuotaRequest(path=_arguments.path(path), quota=quota._message() if quota else None)
         await self._request(session_pb2.Request(set_quota=request))
 
     async def get_quota(self, path: str) -> QuotaUsage:
         """Read a quota and its usage. Raises `NoNodeError` when the path has no quota."""
-        response = await self._request(session_pb2.Request(get_quota=tree_pb2.GetQuotaRequest(path=path)))
+        response = await self._request(
+            session_pb2.Request(get_quota=tree_pb2.GetQuotaRequest(path=_arguments.path(path)))
+        )
         return QuotaUsage._of(response.get_quota.usage)
 
     async def quotas(self, path: str = "/") -> list[QuotaUsage]:
         """Return the quotas at and below a path, sorted."""
-        pages = self._pages("list_quotas", tree_pb2.ListQuotasRequest(path=path))
+        pages = self._pages("list_quotas", tree_pb2.ListQuotasRequest(path=_arguments.path(path)))
         return [QuotaUsage._of(usage) async for page in pages for usage in page.list_quotas.quotas]
 
     async def sync(self) -> int:
@@ -274,6 +294,7 @@ class Calls(Requests):
 
         The client numbers and resends it like any other request. For watches, use `watch`.
         """
+        _arguments.instance("request", request, session_pb2.Request, "a grove.v1.session_pb2.Request")
         if request.WhichOneof("operation") in (None, "add_watch", "remove_watch", "authenticate"):
             raise ValueError("the request is not a znode operation")
         own = session_pb2.Request()
@@ -297,9 +318,16 @@ class Calls(Requests):
         with the changes after that zxid. A RESYNC replaces changes that the member no longer has. `types` selects types
         of changes.
         """
+        recursive = _arguments.flag("recursive", recursive)
+        types = _arguments.instance("types", types, Iterable, "a list of grove.ChangeType")
+        from_zxid = _arguments.optional_integer("from_zxid", from_zxid)
         mode = watch_pb2.WATCH_MODE_PERSISTENT_RECURSIVE if recursive else watch_pb2.WATCH_MODE_PERSISTENT
-        selected = watch_pb2.WatchFilter(types=[kind.value for kind in types], with_data=with_data, depth=depth)
-        request = watch_pb2.AddWatchRequest(path=path, mode=mode, filter=selected, from_zxid=from_zxid)
+        selected = watch_pb2.WatchFilter(
+            types=[_arguments.choice("each of types", kind, ChangeType) for kind in types],
+            with_data=_arguments.flag("with_data", with_data),
+            depth=_arguments.optional_integer("depth", depth),
+        )
+        request = watch_pb2.AddWatchRequest(path=_arguments.path(path), mode=mode, filter=selected, from_zxid=from_zxid)
         watch = Watch(self._linked().watches, request, self._request_timeout)
         watch._is_of_session = self._only_session is not None
         if self._only_session and self._only_session.end:
@@ -307,5 +335,13 @@ class Calls(Requests):
         return watch
 
 
+def _operation(value: Operation[Any]) -> Operation[Any]:
+    return _arguments.instance("each argument", value, Operation, "an operation from grove.operations")
+
+
 def _read(consistency: Consistency, min_zxid: int, at_zxid: int | None = None) -> common_pb2.ReadOptions:
-    return common_pb2.ReadOptions(consistency=consistency.value, min_zxid=min_zxid, at_zxid=at_zxid)
+    return common_pb2.ReadOptions(
+        consistency=_arguments.choice("consistency", consistency, Consistency),
+        min_zxid=_arguments.optional_integer("min_zxid", min_zxid),
+        at_zxid=_arguments.optional_integer("at_zxid", at_zxid),
+    )

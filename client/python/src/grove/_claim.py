@@ -6,6 +6,7 @@ import enum
 import re
 from dataclasses import dataclass
 
+from grove import _arguments
 from grove.model import Naming
 
 PERMITS_MAX = 1_000
@@ -37,7 +38,8 @@ class Claim:
         return Claim(Role.READER if (data or b"").partition(b" ")[0] == _SHARED else Role.LOCK)
 
     def prefix(self, naming: Naming) -> str:
-        return dict(zip(Naming, self.role.value, strict=True))[Naming(naming)]
+        value = naming if isinstance(naming, str) else _arguments.choice("naming", naming, Naming)
+        return dict(zip(Naming, self.role.value, strict=True))[Naming(value)]
 
     def data(self, naming: Naming) -> bytes | None:
         if self.role is Role.READER:

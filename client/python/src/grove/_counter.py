@@ -5,7 +5,7 @@ from __future__ import annotations
 import contextlib
 import re
 
-from grove import errors
+from grove import _arguments, errors
 from grove._calls import Calls
 from grove.model import Consistency, CreateParents
 
@@ -19,14 +19,14 @@ class Counter:
     def __init__(self, client: Calls, path: str) -> None:
         """Created by `Client.counter`."""
         self._client = client
-        self._path = path
+        self._path = _arguments.path(path)
 
     async def add(self, delta: int = 1) -> int:
         """Add exactly once, and return the sum. The first addition creates the znode and its parents.
 
         Raises `BadArgumentsError` when the znode has no number, or the sum is out of range.
         """
-        self._checked(delta)
+        delta = self._checked(_arguments.integer("delta", delta))
         while True:
             with contextlib.suppress(errors.NoNodeError):
                 return await self._add(delta)
@@ -62,9 +62,7 @@ class Counter:
         return self._checked(int(text))
 
     def _checked(self, number: int) -> int:
-        if not isinstance(number, int):
-            raise TypeError(f"a counter needs an integer, not {number!r}")
-        if int(number) not in _RANGE:
+        if number not in _RANGE:
             raise self._rejection(f"{number} does not fit in 64 bits")
         return number
 

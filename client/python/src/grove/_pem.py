@@ -6,6 +6,7 @@ import re
 import ssl
 from pathlib import Path
 
+from grove import _arguments
 from grove.errors import TlsError
 
 # An ASN.1 SEQUENCE with a long-form length whose first element is also a SEQUENCE.
@@ -40,7 +41,7 @@ def _read(source: str | Path | bytes) -> tuple[str, bytes]:
     """Return a name for messages, and the content."""
     if isinstance(source, bytes):
         return "the given content", source
-    if "-----BEGIN" in str(source):  # Otherwise the "file not found" error would show the private key.
+    if _arguments.is_secret(str(source)):  # Otherwise the "file not found" error would show the private key.
         raise TlsError("a str is treated as a file name: pass PEM content as bytes", "TLS_FAILED")
     return str(source), Path(source).read_bytes()
 

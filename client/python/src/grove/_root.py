@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from typing import Any
 
 from google.protobuf.message import Message
@@ -11,29 +11,8 @@ from google.protobuf.message import Message
 from grove import errors
 from grove.v1 import common_pb2, session_pb2, tree_pb2
 
-_PATH = re.compile(r"(/(?!\.\.?(/|\Z))[ -.0-~\xa0-\ud7ff\uf900-\uffef]+)+")
 _ABOVE = "(above the root) "
 _SEQUENTIAL = frozenset(value for name, value in tree_pb2.CreateMode.items() if name.endswith("_SEQUENTIAL"))
-
-
-def split(servers: str | Sequence[str], option: str | None) -> tuple[list[str], str]:
-    """Return the addresses, and the root that they or the option name; it is empty when there is none."""
-    entries = [entry.strip() for entry in (servers.split(",") if isinstance(servers, str) else servers)]
-    parts = [entry.partition("/") for entry in entries]
-    for entry in entries:
-        if "://" in entry:
-            raise ValueError(f"the address {entry!r} is not host:port")
-    named = [slash + rest for _, slash, rest in parts] + [option or ""]
-    roots = sorted({root.removesuffix("/") for root in named} - {""})
-    for root in roots:
-        if not _PATH.fullmatch(root):
-            raise ValueError(
-                f"the root {root!r} is not a valid path: it must start with '/',"
-                " and have no empty name, '.', '..' or illegal character"
-            )
-    if len(roots) > 1:
-        raise ValueError(f"two different roots are given: {roots[0]!r} and {roots[1]!r}")
-    return [address for address, _, _ in parts], roots[0] if roots else ""
 
 
 def add(root: str, request: session_pb2.Request) -> None:

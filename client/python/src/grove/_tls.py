@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from grove import _pem, errors
+from grove import _arguments, _pem, errors
 
 if TYPE_CHECKING:
     import grpc
@@ -32,7 +32,11 @@ class Tls:
 
     def __post_init__(self) -> None:
         """Reject a certificate without a key, and a file that is missing or in another format."""
-        if (self.certificate is None) != (self.key is None):
+        for name, source in (("ca", self.ca), ("certificate", self.certificate or ""), ("key", self.key or "")):
+            _arguments.instance(name, source, str | bytes | os.PathLike, "a file name, or the content as bytes")
+        if self.ca == "":
+            raise ValueError("ca must be a file name, or the content as bytes, but is empty")
+        if bool(self.certificate) != bool(self.key):
             raise ValueError("a client certificate and its key must be given together")
         self._read()
 

@@ -9,13 +9,14 @@ import inspect
 import json
 import logging
 import math
+import os
 import random
 import re
 import time
 from collections.abc import Awaitable, Callable
 from pathlib import Path
 
-from grove import _pem, _threads, errors
+from grove import _arguments, _pem, _threads, errors
 from grove._timeout import timeout
 from grove._window import Window
 from grove.v1 import session_pb2
@@ -34,7 +35,9 @@ _INTERVAL_MAX = 60.0
 
 def of_file(file: str | Path) -> Supplier:
     """Return a supplier that reads this file for each use."""
-    path = Path(file)
+    path = Path(_arguments.instance("token_file", file, str | os.PathLike, "a file name"))
+    if not file or _arguments.is_secret(str(file)):
+        raise ValueError("token_file must be the name of a file; to pass the token itself, use token=lambda: text")
 
     def read() -> str:
         try:

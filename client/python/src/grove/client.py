@@ -4,31 +4,34 @@ from __future__ import annotations
 
 import asyncio
 import base64
+import inspect
 import os
 import ssl
 from collections.abc import AsyncGenerator, Awaitable, Callable, Sequence
 from pathlib import Path
 from types import TracebackType
 
-from grove import _root, _tokens, errors
+from grove import _arguments, _servers, _tokens, errors
 from grove._cache import Cache
 from grove._calls import Calls
 from grove._claim import PERMITS_MAX, Claim, Role
 from grove._counter import Counter
 from grove._link import Link
-from grove._members import Members, is_address
+from grove._members import Members
 from grove._outage import Outage
 from grove._session import Settings
 from grove._states import State
 from grove._stream import Stream
 from grove._timeout import timeout as time_limit
 from grove._tls import Tls
+from grove._usage import with_explained_options
 from grove.model import Naming
 from grove.recipes import Election, Group, Lock
 
 __all__ = ["Client", "Tls"]
 
 
+@with_explained_options
 class Client(Calls):
     """A session with an ensemble, which provides all operations.
 
@@ -81,36 +84,24 @@ class Client(Calls):
         a call has 10 s. A failure of the token source fails only `open`. Later, requests wait for a valid token while
         the session continues.
         """
-        addresses, self._root = _root.split(servers, root)
-        for address in addresses:
-            if not is_address(address):
-                raise ValueError(f"the address {address!r} is not host:port")
-        if not addresses:
-            raise ValueError("no member address is given")
-        if not (session_timeout > 0 and request_timeout > 0):
-            raise ValueError("timeouts must be positive numbers of seconds")
+        addresses, self._root = _servers.parse(servers, root)
         if token is not None and token_file is not None:
             raise ValueError("token and token_file are mutually exclusive")
         if token is not None and not callable(token):
             raise TypeError("token must be a function that returns the token")
-        if trace is not None and not callable(trace):
-            raise TypeError("trace must be a function that fills a dictionary")
-        if zone is not None and not isinstance(zone, str):
-            raise TypeError("zone must be a str")
-        super().__init__(request_timeout, trace)
-        self._is_lasting = lasting
+        if trace is not None and (not callable(trace) or inspect.iscoroutinefunction(trace)):
+            raise TypeError("trace must be a plain function that fills a dictionary")
+        super().__init__(_arguments.seconds("request_timeout", request_timeout), trace)
+        self._is_lasting = _arguments.flag("lasting", lasting)
         self._token = token if token_file is None else _tokens.of_file(token_file)
         self._addresses = list(dict.fromkeys(addresses))
-        self._learn_members = learn_members
-        self._session_timeout = session_timeout
-        self._name = name
-        self._zone = zone or ""
-        self._tls = tls
+        self._learn_members = _arguments.flag("learn_members", learn_members)
+        self._session_timeout = _arguments.seconds("session_timeout", session_timeout, may_be_infinite=False)
+        self._name = _arguments.instance("name", name, str | None, "a str")
+        self._zone = _arguments.instance("zone", zone, str | None, "a str") or ""
+        self._tls = None if tls in (None, False) else _arguments.instance("tls", tls, Tls, "a grove.Tls")
         self._tls_context: ssl.SSLContext | None = None
-        self._metadata: tuple[tuple[str, str], ...] = ()
-        if user is not None:
-            proof = base64.b64encode(f"{user}:{password}".encode()).decode()
-            self._metadata = (("authorization", f"Basic {proof}"),)
+        self._metadata = _authorization(user, password)
 
     async def open(self) -> Client:
         """Open the session. Raises `RequestTimeoutError` when no member responds in time."""
@@ -217,3 +208,16 @@ class Client(Calls):
     def cache(self, path: str) -> Cache:
         """Return a cache of the subtree at this path; `async with` or `open` loads it."""
         return Cache(self, path)
+
+
+def _authorization(user: str | None, password: str) -> tuple[tuple[str, str], ...]:
+    """Return the gRPC metadata for a digest credential."""
+    _arguments.instance("user", user, str | None, "a str")
+    _arguments.instance("password", password, str | None, "a str")
+    if bool(user) != bool(password):
+        raise ValueError("user and password must be given together")
+    if not user:
+        return ()
+    if _arguments.is_secret(user):
+        raise ValueError("user must be the user's name; pass the secret as password")
+    return (("authorization", f"Basic {base64.b64encode(f'{user}:{password}'.encode()).decode()}"),)

@@ -6,6 +6,7 @@ import enum
 from collections.abc import Iterable
 from dataclasses import asdict, dataclass, field
 
+from grove import _arguments
 from grove.v1 import common_pb2, tree_pb2
 
 _PERMISSIONS = {
@@ -201,13 +202,14 @@ class Acl:
 
 def frozen(data: bytes | None) -> bytes | None:
     """Return data that the caller can no longer change: a copy of a `bytearray` or another buffer."""
-    return data if data is None or isinstance(data, bytes) else bytes(memoryview(data))
+    return _arguments.data(data)
 
 
 def acl_message(entries: Iterable[AclEntry]) -> common_pb2.Acl:
     """Convert an ACL to the message of the protocol."""
     acl = common_pb2.Acl()
-    for entry in entries:
+    for entry in _arguments.instance("acl", entries, Iterable, "a list of grove.AclEntry"):
+        _arguments.instance("each entry of acl", entry, AclEntry, "a grove.AclEntry")
         message = acl.entries.add(identity=common_pb2.Identity(scheme=entry.scheme, id=entry.id))
         for letter in entry.permissions:
             if letter not in _PERMISSIONS:

@@ -5,13 +5,12 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import functools
-import math
 import time
 from collections.abc import AsyncGenerator, Callable
 from types import TracebackType
 from typing import Any, TypeVar
 
-from grove import errors, operations
+from grove import _arguments, errors, operations
 from grove._blocks import Blocks, block_site
 from grove._calls import Calls
 from grove._claim import Claim, Role
@@ -20,8 +19,9 @@ from grove._held import Held, Loss, OwnZnode, with_retries
 from grove._outage import ANSWER_GRACE
 from grove._queue import Queue
 from grove._timeout import timeout as time_limit
+from grove._usage import explained_acquire
 from grove._watches import ChangeType
-from grove.model import CreateMode, CreateParents, Naming, Znode, frozen
+from grove.model import CreateMode, CreateParents, Naming, Znode
 from grove.v1 import tree_pb2
 
 __all__ = ["Election", "Group", "Held", "Lock"]
@@ -50,16 +50,15 @@ class Lock:
         claim: Claim | None = None,
     ) -> None:
         """Created by `Client.lock`."""
-        if timeout is not None and math.isnan(timeout):
-            raise ValueError("the timeout must be a number of seconds")
         self._client = client
-        self._path = path.rstrip("/")
+        self._path = _arguments.path(path).rstrip("/")
         self._claim = claim or self._claim
         self._prefix = self._claim.prefix(naming)
-        self._timeout = timeout
-        self._data = self._claim.data(naming) or frozen(data)
+        self._timeout = _arguments.time_limit(timeout)
+        self._data = self._claim.data(naming) or _arguments.data(data, "the name")
         self._blocks: Blocks[Held] = Blocks()
 
+    @explained_acquire
     async def acquire(self) -> Held:
         """Wait for the lock, which is held until `release` is called on the result.
 
@@ -197,7 +196,7 @@ class Group:
     def __init__(self, client: Calls, path: str) -> None:
         """Created by `Client.group`."""
         self._client = client
-        self._path = path.rstrip("/")
+        self._path = _arguments.path(path).rstrip("/")
 
     async def join(self, name: str, data: bytes | None = None) -> None:
         """Join until `leave` or the end of the session; a lasting client rejoins in each new session.
@@ -205,7 +204,7 @@ class Group:
         If another session holds the name, as after a restart, it waits for at most twice the session timeout plus 2 s.
         Raises `NodeExistsError` when the name stays taken, or when `leave` ends the wait.
         """
-        client, link, path = self._client, self._client._linked(), f"{self._path}/{name}"
+        client, link, path = self._client, self._client._linked(), _arguments.child(self._path, name)
         left = link.joins.setdefault(path, asyncio.Event())
         deadline = time.monotonic() + 2 * link.session.lease.timeout + 2
         if leaving := link.leaves.get(path):
@@ -224,7 +223,7 @@ class Group:
 
     async def leave(self, name: str) -> None:
         """Leave; harmless unless the client's current session holds the name. Cancelling the call does not stop it."""
-        link, path = self._client._linked(), f"{self._path}/{name}"
+        link, path = self._client._linked(), _arguments.child(self._path, name)
         if left := link.joins.pop(path, None):
             left.set()
         if link.kept:

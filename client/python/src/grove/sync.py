@@ -9,10 +9,11 @@ from types import TracebackType
 from typing import TYPE_CHECKING, Any, Concatenate, ParamSpec, TypedDict, TypeVar
 
 import grove
+from grove import _arguments, _servers
 from grove._blocking import Engines
 from grove._blocking_locks import Held, Lock, Lost
 from grove._blocking_recipes import Cache, Counter, Election, Group, Watch
-from grove.model import frozen
+from grove._usage import with_explained_options
 
 if TYPE_CHECKING:
     from typing_extensions import Unpack
@@ -74,6 +75,7 @@ def _holding(method: Callable[Concatenate[Any, P], grove.Lock]) -> Callable[Conc
     return call
 
 
+@with_explained_options
 class Client:
     """A blocking client. The methods of `grove.Client` document the behavior. Thread-safe.
 
@@ -83,7 +85,7 @@ class Client:
 
     def __init__(self, servers: str | Sequence[str], **options: Unpack[_Options]) -> None:
         """Prepare a client with the options of `grove.Client`; `with` or `open` connects it."""
-        addresses = servers if isinstance(servers, str) else list(servers)
+        addresses = _servers.entries(servers)
         self._engines = Engines(lambda: grove.Client(addresses, **options))
 
     def __enter__(self) -> Client:
@@ -185,7 +187,7 @@ class Client:
 
     def election(self, path: str, name: bytes | None = None, *, naming: grove.Naming = grove.Naming.GROVE) -> Election:
         """Return a candidate for the election at this path; `with` waits until it leads."""
-        name, naming = frozen(name), grove.Naming(naming)
+        name = _arguments.data(name, "the name")
         return Election(self._engines, lambda client: client.election(path, name, naming=naming))
 
     def group(self, path: str) -> Group:

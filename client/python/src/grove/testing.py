@@ -13,10 +13,11 @@ from pathlib import Path
 from types import TracebackType
 from typing import Any, TypeVar
 
-from grove import _threads, errors
+from grove import _arguments, _threads, errors
 from grove._loop import Loop
 from grove._stream import Stream
 from grove._timeout import timeout
+from grove._usage import with_explained_options
 from grove.v1 import session_pb2
 
 T = TypeVar("T")
@@ -26,6 +27,7 @@ _CALL_LIMIT = 30.0
 _SUPERVISOR = """"$@" </dev/null & trap '' HUP INT TERM; exec >&-; read -r _; kill $!; wait $!; rm -rf -- "$0" """
 
 
+@with_explained_options
 class Member:
     """An ensemble of one member, on free ports of loopback and in a temporary directory: `with Member() as member`."""
 
@@ -35,6 +37,8 @@ class Member:
         The launcher is the command `grove`: by default the value of the variable `GROVE`, or else `grove` on the
         `PATH`.
         """
+        _arguments.instance("launcher", launcher, str | os.PathLike | None, "a file name")
+        _arguments.instance("settings", settings, Mapping | None, "a dict of names and values")
         self._launcher = str(launcher or os.environ.get("GROVE") or "grove")
         self._options = [f"--set={name}={value}" for name, value in (settings or {}).items()]
         self._resources = contextlib.ExitStack()
@@ -81,7 +85,7 @@ class Member:
         """End a session as its timeout would, and return when its ephemerals are deleted."""
         if not self.servers:
             raise errors.ClosedError("the member is not started", "CLOSED")
-        _run(_expire(self.servers, session_id))
+        _run(_expire(self.servers, _arguments.integer("session_id", session_id)))
 
 
 def _run(work: Coroutine[Any, Any, T]) -> T:
