@@ -2,11 +2,16 @@
 
 from __future__ import annotations
 
+import asyncio
 import contextlib
 import time
 from collections.abc import Awaitable
+from typing import TypeVar
 
+from grove._outage import ANSWER_GRACE
 from grove._timeout import timeout
+
+T = TypeVar("T")
 
 
 class NotFreeError(Exception):
@@ -17,7 +22,23 @@ class Deadline:
     """Limits only the waits for other contenders, so that a missing answer is never mistaken for a taken lock."""
 
     def __init__(self, seconds: float | None) -> None:
+        self._seconds = seconds
         self._end = None if seconds is None else time.monotonic() + seconds
+
+    async def limit(self, acquisition: Awaitable[T], request_timeout: float | None) -> T:
+        """Raise `TimeoutError` if an answer is still missing after the grace period.
+
+        That period begins when the event loop notices the deadline, so a blocked loop does not use it up.
+        """
+        loop = asyncio.get_running_loop()
+        async with timeout(request_timeout if self._seconds == 0 else None) as limit:
+            if not self._seconds:
+                return await acquisition
+            timer = loop.call_later(self._seconds, lambda: limit.reschedule(loop.time() + ANSWER_GRACE))
+            try:
+                return await acquisition
+            finally:
+                timer.cancel()
 
     def check(self) -> None:
         """Raise `NotFreeError` if the time is over. The caller has just learned that the lock is taken."""

@@ -16,9 +16,7 @@ from grove._calls import Calls
 from grove._claim import Claim, Role
 from grove._deadline import Deadline, NotFreeError
 from grove._held import Held, Loss, OwnZnode, with_retries
-from grove._outage import ANSWER_GRACE
 from grove._queue import Queue
-from grove._timeout import timeout as time_limit
 from grove._usage import explained_acquire
 from grove._watches import ChangeType
 from grove.model import CreateMode, CreateParents, Naming, Znode
@@ -66,17 +64,15 @@ class Lock:
         it has not answered 2 s later. Raises `BadArgumentsError` when the path is in use as another kind: lock,
         election or semaphore.
         """
-        client = self._client._of_session()
-        limit = self._client._request_timeout if self._timeout == 0 else self._timeout and self._timeout + ANSWER_GRACE
+        client, deadline = self._client._of_session(), Deadline(self._timeout)
         try:
-            async with time_limit(limit):
-                own = await self._acquire(client, Deadline(self._timeout))
+            own = await deadline.limit(self._acquire(client, deadline), self._client._request_timeout)
         except Exception as failure:
             await asyncio.sleep(0)  # Send the znode's deletion before the caller's next request.
             if isinstance(failure, NotFreeError):
                 raise TimeoutError(f"{self._path or '/'} is not free") from None
             if isinstance(failure, TimeoutError):
-                raise client._linked().outage.timeout(f"no answer about {self._path or '/'} within {limit} s") from None
+                raise client._linked().outage.timeout(f"no answer about {self._path or '/'} in time") from None
             raise
         loss = Loss(client._opened().lease)
         return Held(own, loss, client._linked().in_background(own.guard(loss)))
