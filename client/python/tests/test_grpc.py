@@ -33,7 +33,7 @@ async def test_another_kind_of_server(answer: bytes) -> None:
         writer.close()
 
     async with await asyncio.start_server(serve, "127.0.0.1", 0) as server:
-        with pytest.raises(grove.RequestTimeoutError, match="client port|not gRPC|closed|reset|pipe"):
+        with pytest.raises(grove.RequestTimeoutError, match="member 127"):
             await call(f"127.0.0.1:{server.sockets[0].getsockname()[1]}", "/a/B")
 
 

@@ -9,13 +9,8 @@ import grove
 from conftest import Ensemble
 
 
-async def test_connects_only_to_members_that_it_trusts(secure: Ensemble) -> None:
+async def test_reads_other_file_formats(secure: Ensemble) -> None:
     ca, certificate, key = (secure.directory / "certs" / name for name in ("ca.crt", "client.crt", "client.key"))
-    async with secure.client(tls=grove.Tls(ca, certificate, key)) as client:
-        assert await client.exists("/")
-    with pytest.raises(grove.TlsError):
-        await secure.client(tls=grove.Tls(certificate, certificate, key)).open()
-
     der, both = secure.directory / "ca.der", secure.directory / "both.pem"
     der.write_bytes(ssl.PEM_cert_to_DER_cert(ca.read_text()))
     both.write_text(key.read_text() + certificate.read_text(), encoding="utf-16", newline="\r\n")

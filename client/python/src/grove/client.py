@@ -10,6 +10,7 @@ import ssl
 from collections.abc import AsyncGenerator, Awaitable, Callable, Sequence
 from pathlib import Path
 from types import TracebackType
+from typing import cast
 
 from grove import _arguments, _servers, _tokens, errors
 from grove._cache import Cache
@@ -99,7 +100,7 @@ class Client(Calls):
         self._session_timeout = _arguments.seconds("session_timeout", session_timeout, may_be_infinite=False)
         self._name = _arguments.instance("name", name, str | None, "a str")
         self._zone = _arguments.instance("zone", zone, str | None, "a str") or ""
-        self._tls = None if tls in (None, False) else _arguments.instance("tls", tls, Tls, "a grove.Tls")
+        self._tls = None if cast(object, tls) is False else _arguments.instance("tls", tls, Tls | None, "a grove.Tls")
         self._tls_context: ssl.SSLContext | None = None
         self._metadata = _authorization(user, password)
 
