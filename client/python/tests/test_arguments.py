@@ -37,6 +37,7 @@ SETTINGS: list[Mistake] = [
     (lambda new: new("a:1", lasting="false"), TypeError, "True or False"),
     (lambda new: new("a:1", session_timeout=math.inf), ValueError, "session_timeout"),
     (lambda new: new("a:1", request_timeout="5"), TypeError, "request_timeout must be a number of seconds"),
+    (lambda _: UNTYPED.Tls("a", cert="b"), TypeError, "ca, certificate, key"),
     (lambda _: UNTYPED.Tls(None), TypeError, "ca must be a file name"),
     (lambda _: grove.Tls(b"ca", "", b"key"), ValueError, "together"),
     (lambda _: Member(settings=UNTYPED), TypeError, "settings must be a dict"),
@@ -69,6 +70,7 @@ CALLS: list[Mistake] = [
     (lambda c: c.list_children("/x", descending="no"), TypeError, "True or False"),
     (lambda c: c.commit([grove.operations.delete("/x")]), TypeError, "an operation"),
     (lambda c: c.set_quota("/x", {}), TypeError, "grove.Quota"),
+    (lambda c: c.set_quota("/x", UNTYPED.Quota(hard_count="5")), TypeError, "hard_count must be an int"),
     (lambda c: c.watch("/x", types=["deleted"]), TypeError, "grove.ChangeType.DELETED"),
 ]
 

@@ -175,8 +175,8 @@ class Calls(Requests):
             path=_arguments.path(path),
             with_stat=True,
             with_data=_arguments.flag("with_data", with_data),
-            after=after,
-            before=before,
+            after=_arguments.instance("after", after, str | None, "a str"),
+            before=_arguments.instance("before", before, str | None, "a str"),
             order=tree_pb2.CHILD_ORDER_DESCENDING
             if _arguments.flag("descending", descending)
             else tree_pb2.CHILD_ORDER_ASCENDING,

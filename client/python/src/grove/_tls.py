@@ -13,11 +13,13 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from grove import _arguments, _pem, errors
+from grove._usage import with_explained_options
 
 if TYPE_CHECKING:
     import grpc
 
 
+@with_explained_options
 @dataclass(frozen=True, slots=True)
 class Tls:
     """TLS settings in PEM (certificates also in DER): `bytes`, or files that are reread for each connection.

@@ -30,9 +30,9 @@ def explained(function: F, hint: str = "") -> F:
 
 
 def with_explained_options(kind: C) -> C:
-    """Apply `explained` to the methods of a class that have keyword-only options."""
+    """Apply `explained` to a class's constructor, and to its methods that have keyword-only options."""
     for name, method in list(vars(kind).items()):
-        if inspect.isfunction(method) and method.__code__.co_kwonlyargcount:
+        if inspect.isfunction(method) and (name == "__init__" or method.__code__.co_kwonlyargcount):
             setattr(kind, name, explained(method))
     return kind
 

@@ -190,7 +190,7 @@ class Client(Calls):
 
     def semaphore(self, path: str, permits: int, *, timeout: float | None = None) -> Lock:
         """Return a lock that at most `permits` contenders hold together. All of them must use the same number."""
-        if not isinstance(permits, int) or not 1 <= permits <= PERMITS_MAX:
+        if isinstance(permits, bool) or not isinstance(permits, int) or not 1 <= permits <= PERMITS_MAX:
             raise ValueError(f"a semaphore must have 1 to {PERMITS_MAX} permits")
         return Lock(self, path, timeout=timeout, claim=Claim(Role.LOCK, permits))
 

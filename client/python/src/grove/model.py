@@ -149,7 +149,8 @@ class Quota:
     hard_bytes: int | None = None
 
     def _message(self) -> tree_pb2.Quota:
-        return tree_pb2.Quota(**asdict(self))
+        limits = {name: _arguments.optional_integer(name, limit) for name, limit in asdict(self).items()}
+        return tree_pb2.Quota(**limits)
 
 
 @dataclass(frozen=True, slots=True)
@@ -211,7 +212,7 @@ def acl_message(entries: Iterable[AclEntry]) -> common_pb2.Acl:
     for entry in _arguments.instance("acl", entries, Iterable, "a list of grove.AclEntry"):
         _arguments.instance("each entry of acl", entry, AclEntry, "a grove.AclEntry")
         message = acl.entries.add(identity=common_pb2.Identity(scheme=entry.scheme, id=entry.id))
-        for letter in entry.permissions:
+        for letter in _arguments.instance("permissions", entry.permissions, Iterable, "letters of rwcda"):
             if letter not in _PERMISSIONS:
                 raise ValueError(f"{letter!r} is not a permission; use r, w, c, d and a")
             message.permissions.append(_PERMISSIONS[letter])
