@@ -13,28 +13,34 @@ else:
     from collections.abc import AsyncIterator
     from contextlib import asynccontextmanager
 
-    import async_timeout
-
     class _Deadline:
-        def __init__(self, limit: async_timeout.Timeout) -> None:
-            self._limit = limit
-            self._when: float | None = limit.deadline
+        def __init__(self) -> None:
+            self._task = asyncio.current_task()
+            self._timer: asyncio.TimerHandle | None = None
+            self.has_expired = False
 
         def when(self) -> float | None:
-            return self._when
+            return self._timer.when() if self._timer else None
 
         def reschedule(self, when: float | None) -> None:
-            self._when = when
-            if when is None:
-                self._limit.reject()
-            else:
-                self._limit.update(when)
+            if self._timer:
+                self._timer.cancel()
+            self._timer = None if when is None else asyncio.get_running_loop().call_at(when, self._expire)
+
+        def _expire(self) -> None:
+            assert self._task
+            self.has_expired = self._task.cancel()
 
     @asynccontextmanager
     async def timeout(delay: float | None) -> AsyncIterator[_Deadline]:
         """Raise the built-in `TimeoutError`, which in this version differs from `asyncio.TimeoutError`."""
+        deadline = _Deadline()
+        deadline.reschedule(None if delay is None else asyncio.get_running_loop().time() + delay)
         try:
-            async with async_timeout.timeout(delay) as limit:
-                yield _Deadline(limit)
-        except asyncio.TimeoutError:
-            raise TimeoutError from None
+            yield deadline
+        except asyncio.CancelledError:
+            if deadline.has_expired:
+                raise TimeoutError from None
+            raise
+        finally:
+            deadline.reschedule(None)
