@@ -49,8 +49,7 @@ RECIPES: list[Mistake] = [
     (lambda c: c.counter(None), TypeError, "path must be a str"),
     (lambda c: c.cache(Path("/x")), TypeError, "path must be a str"),
     (lambda c: c.lock("/x", 5), TypeError, "path, timeout, naming"),
-    (lambda c: c.lock("/x", timeout=-1), ValueError, "0 or a positive"),
-    (lambda c: c.lock("/x", timeout=math.nan), ValueError, "0 or a positive"),
+    (lambda c: c.lock("/x", timeout=math.nan), ValueError, "not nan"),
     (lambda c: c.lock("/x", timeout=False), TypeError, "seconds"),
     (lambda c: c.semaphore("/x", 2, timeout=timedelta(1)), TypeError, "seconds"),
     (lambda c: c.lock("/x").acquire(blocking=False), TypeError, "0 does not wait"),
@@ -124,6 +123,7 @@ def test_unusual_but_correct_calls(grove_servers: str) -> None:
     client: Any = UNTYPED.sync.Client(iter([grove_servers]), **options)
     with client, client.lock("/", timeout=math.inf, naming="kazoo") as held:
         assert held.lost.wait(-1) is False
+        client.lock("/free", timeout=-1).acquire().release()
         client.create(path="/a@b", data=bytearray(b"1"), acl=None)
         client.group("/g/").join(123)
         assert client.group("/g").members() == ["123"]

@@ -84,17 +84,25 @@ def optional_integer(name: str, value: int | None) -> int | None:
     return None if value is None else integer(name, value)
 
 
-def seconds(name: str, value: float, *, may_be_zero: bool = False, may_be_infinite: bool = True) -> float:
+def _number(name: str, value: float) -> float:
     if isinstance(value, bool) or not isinstance(value, numbers.Real):
         raise wrong_type(name, value, "a number of seconds")
-    if not (value > 0 or (may_be_zero and value == 0)) or (value == math.inf and not may_be_infinite):
-        raise ValueError(f"{name} must be {'0 or ' if may_be_zero else ''}a positive number of seconds, not {value}")
+    return value
+
+
+def seconds(name: str, value: float, *, may_be_infinite: bool = True) -> float:
+    if not _number(name, value) > 0 or (value == math.inf and not may_be_infinite):
+        raise ValueError(f"{name} must be a positive number of seconds, not {value}")
     return value
 
 
 def time_limit(value: float | None) -> float | None:
-    """Check the `timeout` of a wait: None for no limit, and 0 for no waiting."""
-    return None if value is None else seconds("timeout", value, may_be_zero=True)
+    """Check the `timeout` of a wait: None for no limit, and 0 or less, as after a deadline, for no waiting."""
+    if value is None:
+        return None
+    if math.isnan(_number("timeout", value)):
+        raise ValueError("timeout must be a number of seconds, not nan")
+    return max(value, 0)
 
 
 def is_secret(text: str) -> bool:

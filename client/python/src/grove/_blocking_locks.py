@@ -38,8 +38,7 @@ class Lost:
 
         The caller's thread reads the clock, so the wait ends with the lease even if the client's thread is blocked.
         """
-        if not (isinstance(timeout, int | float) and timeout < 0):  # Like an `Event`, it accepts an elapsed time limit.
-            _arguments.time_limit(timeout)
+        timeout = _arguments.time_limit(timeout)
         deadline = math.inf if timeout is None else time.monotonic() + timeout
         signal = Signal()
         try:
