@@ -8,8 +8,9 @@ import (
 
 // ACL returns the access control list of a znode.
 func (c *Client) ACL(ctx context.Context, path string, options ...ReadOption) (ACL, Stat, error) {
-	get := &grovev1.GetAclRequest{Path: path, Read: readOptions(options)}
-	response, err := c.request(ctx, &grovev1.Request{Operation: &grovev1.Request_GetAcl{GetAcl: get}})
+	read, request := c.reader(path, options)
+	get := &grovev1.GetAclRequest{Path: path, Read: read}
+	response, err := request(ctx, &grovev1.Request{Operation: &grovev1.Request_GetAcl{GetAcl: get}})
 	if err != nil {
 		return nil, Stat{}, err
 	}

@@ -11,13 +11,15 @@ import (
 	"strings"
 )
 
-// address is the host:port of a member, or of a load balancer. Only the goroutine that runs the session uses it.
+// address is the host:port of a member, or of a load balancer. Only the goroutine that runs the session changes it.
 type address struct {
 	name      string
 	isLearned bool // The address came from a member's list of members, not from the configuration.
 	hasDenied bool // The address came from a member list, and its server does not know the session.
 	hosts     int  // The number of IP addresses that the name had at the last attempt.
 	cursor    int  // Round-robin counter that selects the next IP address.
+
+	problem string // Why its last attempt in the current outage failed. The session's mutex protects this field.
 }
 
 // lookup resolves a name, as [net.Resolver.LookupNetIP] does, which keeps no cache.
@@ -30,7 +32,7 @@ func newAddress(name string, isLearned bool) *address {
 func isAddress(name string) bool {
 	host, port, err := net.SplitHostPort(name)
 	number, notNumber := strconv.ParseUint(port, 10, 16)
-	return err == nil && notNumber == nil && number != 0 && host != "" && !strings.ContainsAny(host, "/ \t\r\n")
+	return err == nil && notNumber == nil && number != 0 && host != "" && !strings.ContainsAny(host, "/@ \t\r\n")
 }
 
 // isLocal reports whether a host:port refers to the local machine.

@@ -18,6 +18,7 @@ import (
 // not connected, the cache keeps its last state. The [Stat] of a znode is that of the last write to its data, or later:
 // its fields that describe children may be outdated.
 type Cache struct {
+	path    string
 	mu      sync.RWMutex
 	nodes   map[string]Node
 	err     error
@@ -27,9 +28,12 @@ type Cache struct {
 // Cache reads a znode, which need not exist, with all descendants, and returns a cache of them. The cache ends with the
 // context or the client; with [Config.Continue] it survives an expiry.
 func (c *Client) Cache(ctx context.Context, path string) (*Cache, error) {
+	if err := checkCall(ctx, path); err != nil {
+		return nil, err
+	}
 	limit, cancelLimit := c.withRequestTimeout(ctx)
 	defer cancelLimit()
-	cache := &Cache{changed: make(chan struct{})}
+	cache := &Cache{path: path, changed: make(chan struct{})}
 	loaded := cache.changed
 	ctx, cancel := context.WithCancel(ctx)
 	f := &cacheFeed{client: c, cache: cache, path: path, watch: newWatch(path, []WatchOption{Recursive(), WithData()})}
@@ -50,7 +54,7 @@ func (c *Client) Cache(ctx context.Context, path string) (*Cache, error) {
 	}
 	if limit.Err() != nil {
 		cancel()
-		return nil, timedOut(limit, "the cache of %s was not loaded in time", path)
+		return nil, c.session.timedOut(limit, "the cache of %s was not loaded in time", path)
 	}
 	if err := cache.Err(); err != nil {
 		return nil, err
@@ -65,7 +69,8 @@ func (c *Cache) Err() error {
 	return c.err
 }
 
-// Get returns a znode by its path, without a request. Errors: [ErrNoNode], and the error of [Cache.Err].
+// Get returns a znode by its path, without a request. Errors: [ErrNoNode], [ErrBadArguments] for a path outside the
+// cached subtree, and the error of [Cache.Err].
 func (c *Cache) Get(path string) (Node, error) {
 	c.mu.RLock()
 	defer c.mu.RUnlock()
@@ -74,6 +79,9 @@ func (c *Cache) Get(path string) (Node, error) {
 	}
 	node, exists := c.nodes[path]
 	if !exists {
+		if path != c.path && !strings.HasPrefix(path, strings.TrimSuffix(c.path, "/")+"/") {
+			return Node{}, rejectedPath(path, "path '%s' is outside the cache: it must start with %s", path, c.path)
+		}
 		return Node{}, failure(ErrNoNode, "the cache has no znode %s", path)
 	}
 	node.Data = bytes.Clone(node.Data)
@@ -90,6 +98,10 @@ func (c *Cache) Nodes() ([]Node, error) {
 // sequence ends with the error of the context or of the cache.
 func (c *Cache) Changes(ctx context.Context) iter.Seq2[[]Node, error] {
 	return func(yield func([]Node, error) bool) {
+		if err := checkContext(ctx); err != nil {
+			yield(nil, err)
+			return
+		}
 		for ctx.Err() == nil {
 			nodes, changed, err := c.content()
 			if !yield(nodes, err) || err != nil {

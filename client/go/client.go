@@ -1,6 +1,7 @@
 package grove
 
 import (
+	"cmp"
 	"context"
 	"sync"
 	"time"
@@ -25,6 +26,9 @@ type Client struct {
 
 // Open connects a client to an ensemble. Close it to end the session. The context limits only the opening.
 func Open(ctx context.Context, config Config) (*Client, error) {
+	if err := checkContext(ctx); err != nil {
+		return nil, err
+	}
 	addresses, err := config.complete()
 	if err != nil {
 		return nil, err
@@ -52,10 +56,11 @@ func Open(ctx context.Context, config Config) (*Client, error) {
 	case <-c.session.done:
 		return nil, c.session.end
 	case <-ctx.Done():
-		problem := c.session.lastProblem()
+		err := c.session.timedOut(ctx, "could not open a session in time")
+		err.Reason = c.session.lastProblem().Reason
 		c.session.cancel()
 		<-c.session.done
-		return nil, &Error{Reason: problem.Reason, Message: "could not open a session in time: " + problem.Message, cause: ctx.Err()}
+		return nil, err
 	}
 }
 
@@ -107,7 +112,7 @@ type Call struct {
 // order. Start blocks while the client has too many pending requests; the context limits only this wait. With a context
 // that has already ended, nothing is started.
 func (c *Client) Start(ctx context.Context, op Op) *Call {
-	call := &Call{client: c, op: op, err: op.errOutsideCommit()}
+	call := &Call{client: c, op: op, err: cmp.Or(op.errOutsideCommit(), checkContext(ctx))}
 	if call.err == nil {
 		ctx, cancel := c.withRequestTimeout(ctx)
 		defer cancel()
@@ -119,8 +124,8 @@ func (c *Client) Start(ctx context.Context, op Op) *Call {
 
 // Wait returns the result. When the context ends first, the client abandons the operation.
 func (call *Call) Wait(ctx context.Context) (Result, error) {
-	if call.err != nil {
-		return Result{}, call.err
+	if err := cmp.Or(call.err, checkContext(ctx)); err != nil {
+		return Result{}, err
 	}
 	ctx, cancel := call.client.withRequestTimeout(ctx)
 	defer cancel()
@@ -142,8 +147,8 @@ func (c *Client) start(ctx context.Context, p *pending) error {
 		select {
 		case c.slots <- struct{}{}:
 		case <-ctx.Done():
-			overloaded := failure(ErrOverloaded, "too many pending requests: %d", pendingMax)
-			overloaded.cause = ctx.Err()
+			overloaded := c.session.timedOut(ctx, "too many pending requests (%d)", pendingMax)
+			overloaded.Reason = string(ErrOverloaded)
 			return overloaded
 		}
 	}
@@ -175,6 +180,9 @@ func (c *Client) await(ctx context.Context, p *pending) (*grovev1.Response, erro
 	if rejection := p.response.GetError(); rejection != nil {
 		err := ofResponse(rejection)
 		err.MayBeApplied = err.MayBeApplied && p.isWrite
+		if top := c.session.config.Root; top != "" && p.isWrite && err.Is(ErrNoNode) {
+			err.Message += " (paths are relative to the client's root " + top + ")"
+		}
 		return p.response, err
 	}
 	return p.response, nil
@@ -193,6 +201,9 @@ func (c *Client) request(ctx context.Context, request *grovev1.Request) (*grovev
 }
 
 func (c *Client) perform(ctx context.Context, p *pending) (*grovev1.Response, error) {
+	if err := checkContext(ctx); err != nil {
+		return nil, err
+	}
 	p.caller = ctx
 	ctx, cancel := c.withRequestTimeout(ctx)
 	defer cancel()
@@ -269,6 +280,9 @@ func (c *Client) Commit(ctx context.Context, ops ...Op) ([]Result, error) {
 // delivered. An application that reads the state after this call therefore misses no change. The watch ends with the
 // context.
 func (c *Client) Watch(ctx context.Context, path string, options ...WatchOption) (*Watch, error) {
+	if err := cmp.Or(checkCall(ctx, path), checkWatchOptions(options)); err != nil {
+		return nil, err
+	}
 	limit, cancel := c.withRequestTimeout(ctx)
 	defer cancel()
 	w := c.watch(ctx, limit, path, options...)
@@ -276,6 +290,9 @@ func (c *Client) Watch(ctx context.Context, path string, options ...WatchOption)
 		return w, nil
 	}
 	for range w.changes { // Drains the channel, because the caller never gets it.
+	}
+	if limit.Err() != nil {
+		return nil, c.session.timedOut(limit, "the watch of %s was not registered in time", path)
 	}
 	return nil, w.err
 }
@@ -291,7 +308,7 @@ func (c *Client) watch(ctx, limit context.Context, path string, options ...Watch
 	case <-w.registered:
 	case <-w.ended:
 	case <-limit.Done():
-		c.session.removeWatch(w, timedOut(limit, "the watch was not registered in time"))
+		c.session.removeWatch(w, limit.Err())
 	}
 	return w
 }

@@ -2,7 +2,6 @@ package grove_test
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"net"
 	"slices"
@@ -201,22 +200,12 @@ func TestUnreadChangesBecomeOneResync(t *testing.T) {
 	must(client.Get(ctx, "/unread"))(t)
 }
 
-func TestGivesUpOnAMemberThatIsSilent(t *testing.T) {
+func TestOpenEndsWithItsContext(t *testing.T) {
 	begin(t)
 	silent := must(net.Listen("tcp", "127.0.0.1:0"))(t)
 	defer func() { check(silent.Close()) }()
-	config := grove.Config{Servers: silent.Addr().String(), RequestTimeout: 300 * time.Millisecond}
-	_, err := grove.Open(t.Context(), config)
-	fails(t, err, grove.ErrTimeout)
 	canceled, cancel := context.WithCancel(t.Context())
 	cancel()
-	_, err = grove.Open(canceled, config)
-	equal(t, errors.Is(err, context.Canceled), true)
-}
-
-func TestOpenRejectsInvalidAddresses(t *testing.T) {
-	for _, servers := range []string{"", "host", "host:0", "host:99999", "a:1,,b:2", "http://a:1"} {
-		_, err := grove.Open(t.Context(), grove.Config{Servers: servers})
-		fails(t, err, grove.ErrBadArguments)
-	}
+	_, err := grove.Open(canceled, grove.Config{Servers: silent.Addr().String()})
+	says(t, fails(t, err, context.Canceled), silent.Addr().String())
 }

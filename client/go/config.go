@@ -1,10 +1,12 @@
 package grove
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
 	"encoding/base64"
+	"errors"
 	"log/slog"
 	"net"
 	"slices"
@@ -22,7 +24,10 @@ import (
 	"grove/client/go/grovev1"
 )
 
-const responseBytesMax = 64 << 20
+const (
+	responseBytesMax = 64 << 20
+	secretPrefix     = "grove-secret-"
+)
 
 // Config has the settings of a [Client]. Only Servers is needed.
 type Config struct {
@@ -36,13 +41,14 @@ type Config struct {
 	RequestTimeout time.Duration
 	// Name is a human-readable name of the client, at most 200 characters. Empty means "go".
 	Name string
-	// User and Password authenticate with the scheme digest, unless User is empty. With a user's secret as Password,
+	// User and Password authenticate with the scheme digest; set both or neither. With a user's secret as Password,
 	// they authenticate as that user.
 	User, Password string
 	// TLS returns the configuration for each new connection, so that renewed certificates take effect; see [TLSFiles].
 	// nil means connections without TLS.
 	TLS func() (*tls.Config, error)
-	// Logger receives the client's background events, such as moving to another member. nil means nothing is logged.
+	// Logger receives the client's background events, such as moving to another member, and warnings while the client
+	// cannot connect. nil means nothing is logged.
 	Logger *slog.Logger
 	// IgnoreMemberList makes the client connect only to Servers, for members that must be reached through a proxy.
 	IgnoreMemberList bool
@@ -72,6 +78,9 @@ type Config struct {
 // in DER.
 func TLSFiles(authorities, certificate, key string) func() (*tls.Config, error) {
 	return func() (*tls.Config, error) {
+		if authorities == "" || (certificate == "") != (key == "") {
+			return nil, failure(ErrTLS, "TLSFiles needs a CA file, and either both a certificate and a key, or neither")
+		}
 		pem, err := readCertificates(authorities)
 		if err != nil {
 			return nil, err
@@ -80,7 +89,7 @@ func TLSFiles(authorities, certificate, key string) func() (*tls.Config, error) 
 		if !config.RootCAs.AppendCertsFromPEM(pem) {
 			return nil, failure(ErrTLS, "%s has no certificate in PEM format", authorities)
 		}
-		if certificate != "" || key != "" {
+		if certificate != "" {
 			own, err := readKeyPair(certificate, key)
 			if err != nil {
 				return nil, err
@@ -93,8 +102,11 @@ func TLSFiles(authorities, certificate, key string) func() (*tls.Config, error) 
 
 // complete fills in the defaults and the root, and returns the addresses of the members.
 func (c *Config) complete() ([]string, error) {
-	if c.SessionTimeout < 0 || c.RequestTimeout < 0 {
-		return nil, failure(ErrBadArguments, "timeouts must not be negative")
+	err := cmp.Or(
+		checkTimeout("SessionTimeout", c.SessionTimeout), checkTimeout("RequestTimeout", c.RequestTimeout),
+		c.checkUser())
+	if err != nil {
+		return nil, err
 	}
 	if c.SessionTimeout == 0 {
 		c.SessionTimeout = 10 * time.Second
@@ -112,7 +124,7 @@ func (c *Config) complete() ([]string, error) {
 		c.Logger = slog.New(slog.DiscardHandler)
 	}
 	if c.TLS != nil {
-		if _, err := c.TLS(); err != nil {
+		if _, err := c.tlsConfig(); err != nil {
 			return nil, err
 		}
 	}
@@ -130,6 +142,9 @@ func (c *Config) complete() ([]string, error) {
 			address = address[:slash]
 		}
 		if !isAddress(address) {
+			if strings.ContainsAny(c.Servers, "@?") { // Not quoted, because a URL has its password at these characters.
+				return nil, failure(ErrBadArguments, "an address is not host:port; put credentials in User and Password")
+			}
 			return nil, failure(ErrBadArguments, "the address %q is not host:port", address)
 		}
 		if !slices.Contains(addresses, address) {
@@ -138,6 +153,36 @@ func (c *Config) complete() ([]string, error) {
 	}
 	c.Root = string(top)
 	return addresses, nil
+}
+
+// checkTimeout also rejects a bare number such as 10, which Go takes for nanoseconds.
+func checkTimeout(name string, timeout time.Duration) error {
+	if timeout != 0 && timeout < time.Millisecond {
+		return failure(ErrBadArguments, "%s is %v; it must be at least 1 ms, as in 10*time.Second", name, timeout)
+	}
+	return nil
+}
+
+// checkUser quotes neither field, because either may hold a password.
+func (c *Config) checkUser() error {
+	if (c.User == "") != (c.Password == "") {
+		return failure(ErrBadArguments, "only one of User and Password is set; set both or neither")
+	}
+	if strings.Contains(c.User, ":") || strings.HasPrefix(c.User, secretPrefix) {
+		return failure(ErrBadArguments, "User must be only a name, without ':'; put the secret in Password")
+	}
+	return nil
+}
+
+func (c *Config) tlsConfig() (*tls.Config, error) {
+	config, err := c.TLS()
+	var known *Error
+	if err == nil || errors.As(err, &known) {
+		return config, err
+	}
+	problem := failure(ErrTLS, "Config.TLS failed: %v", err)
+	problem.cause = err
+	return nil, problem
 }
 
 func (c *Config) open() *grovev1.Open {
@@ -149,7 +194,7 @@ func (c *Config) open() *grovev1.Open {
 func (c *Config) connection(member string, socket net.Conn) (*grpc.ClientConn, error) {
 	security := insecure.NewCredentials()
 	if c.TLS != nil {
-		config, err := c.TLS()
+		config, err := c.tlsConfig()
 		if err != nil {
 			return nil, err
 		}

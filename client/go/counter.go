@@ -34,6 +34,9 @@ func (n *Counter) Get(ctx context.Context) (int64, error) {
 // write; before feature level 2 the counter reads and sets the number. Errors: [ErrBadArguments] when the znode has no
 // number, or the sum does not fit in 64 bits.
 func (n *Counter) Add(ctx context.Context, delta int64) (int64, error) {
+	if err := checkCall(ctx, n.path); err != nil {
+		return 0, err
+	}
 	ctx, cancel := n.client.withRequestTimeout(ctx)
 	defer cancel()
 	for {

@@ -1,7 +1,6 @@
 package grove
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -26,6 +25,9 @@ func (c *Client) CampaignAs(ctx context.Context, path string, name []byte, namin
 // Leader returns the name of the current leader of an election: the data of its first contender, whichever library
 // created it. Errors: [ErrNoNode] when there is no candidate.
 func (c *Client) Leader(ctx context.Context, path string) ([]byte, error) {
+	if err := checkCall(ctx, path); err != nil {
+		return nil, err
+	}
 	ctx, cancel := c.withRequestTimeout(ctx)
 	defer cancel()
 	first, err := readLeader(ctx, c.request, strings.TrimRight(path, "/"))
@@ -44,9 +46,8 @@ type Leader struct {
 // succession may be coalesced. The caller does not become a candidate. The sequence ends with the error of the context
 // or of the client; with [Config.Continue] it survives an expiry.
 func (c *Client) FollowLeader(ctx context.Context, path string) iter.Seq2[Leader, error] {
-	path = strings.TrimRight(path, "/")
 	read := func(ctx context.Context) (Leader, string, error) {
-		first, err := readLeader(ctx, c.requestWithRetry, path)
+		first, err := readLeader(ctx, c.requestWithRetry, strings.TrimRight(path, "/"))
 		if errors.Is(err, ErrNoNode) {
 			return Leader{}, "", nil
 		}
@@ -55,7 +56,7 @@ func (c *Client) FollowLeader(ctx context.Context, path string) iter.Seq2[Leader
 		version := fmt.Sprint(first.GetStat().GetCzxid(), first.GetStat().GetCtimeMs())
 		return Leader{Name: first.GetData(), FencingToken: first.GetStat().GetCzxid()}, version, err
 	}
-	return follow(ctx, c, cmp.Or(path, "/"), read)
+	return follow(ctx, c, withoutTrailingSlash(path), read)
 }
 
 func readLeader(ctx context.Context, request requester, path string) (*grovev1.GetResponse, error) {

@@ -5,11 +5,11 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"regexp"
 	"strconv"
 	"strings"
 
 	"google.golang.org/genproto/googleapis/rpc/errdetails"
-	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 
 	"grove/client/go/grovev1"
@@ -42,7 +42,8 @@ func (e *Error) Is(target error) bool {
 	return ok && string(reason) == e.Reason
 }
 
-// Unwrap returns the context's error if the context ended the operation, or the error of [Config.Token].
+// Unwrap returns the context's error if the context ended the operation, or the error of [Config.Token] or
+// [Config.TLS].
 func (e *Error) Unwrap() error {
 	return e.cause
 }
@@ -116,13 +117,6 @@ func notSent(why error) *Error {
 	return &Error{Reason: string(ErrTimeout), Message: "the request was not sent: " + why.Error(), cause: why}
 }
 
-// timedOut is the error of a call whose context has ended while it waited.
-func timedOut(ctx context.Context, format string, arguments ...any) *Error {
-	err := failure(ErrTimeout, format, arguments...)
-	err.cause = ctx.Err()
-	return err
-}
-
 // rejectedPath is the error of a recipe that cannot use this path.
 func rejectedPath(path, format string, arguments ...any) *Error {
 	err := failure(ErrBadArguments, format, arguments...)
@@ -130,8 +124,12 @@ func rejectedPath(path, format string, arguments ...any) *Error {
 	return err
 }
 
+// secrets matches a user's secret, a JWT and PEM text, which an application may have passed in the wrong argument.
+var secrets = regexp.MustCompile(secretPrefix + `[\w-]+|eyJ[\w-]+\.[\w.-]+|(?s:-----BEGIN.*)`)
+
 func failure(reason sentinel, format string, arguments ...any) *Error {
-	return &Error{Reason: string(reason), Message: fmt.Sprintf(format, arguments...)}
+	message := secrets.ReplaceAllLiteralString(fmt.Sprintf(format, arguments...), "(a secret)")
+	return &Error{Reason: string(reason), Message: message}
 }
 
 // ofResponse converts the error of one request.
@@ -171,17 +169,5 @@ func ofCall(ctx context.Context, problem error, member string) *Error {
 			}
 		}
 	}
-	reason := ErrTimeout
-	if response.Code() == codes.ResourceExhausted {
-		reason = ErrOverloaded
-	}
-	text := strings.ToLower(response.Message())
-	for _, word := range []string{"tls:", "x509:", "certificate", "inadequate_security", "authentication handshake"} {
-		if strings.Contains(text, word) {
-			reason = ErrTLS
-		}
-	}
-	result := failure(reason, "member %s: %s: %s", member, response.Code(), response.Message())
-	result.isBreak = true
-	return result
+	return ofTransport(response, member)
 }

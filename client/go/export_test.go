@@ -1,6 +1,10 @@
 package grove
 
-import "time"
+import (
+	"context"
+	"log/slog"
+	"time"
+)
 
 // Requests returns how many requests the client has made.
 func (c *Client) Requests() int64 {
@@ -50,6 +54,11 @@ func (c *Client) StateChanges() int {
 	c.session.mu.Lock()
 	defer c.session.mu.Unlock()
 	return c.session.states.dropped + len(c.session.states.recent)
+}
+
+// ReportOutages runs another outage reporter for the client, with these times, until the context ends.
+func (c *Client) ReportOutages(ctx context.Context, logger *slog.Logger, delay, interval time.Duration) {
+	c.session.reportOutages(ctx, logger, delay, interval)
 }
 
 // Tasks are goroutines that can be waited for.

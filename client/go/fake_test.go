@@ -32,6 +32,7 @@ type fakeMember struct {
 	rejection      string // If set, each stream is rejected with this reason.
 	isOutOfContact bool
 	hasNoRoom      bool // Rejects every watch.
+	ignoresExists  bool // Reports every new znode as taken, and never responds to Exists.
 	onClose        func()
 	options        []grpc.ServerOption
 	requests       chan *grovev1.Request // If set, receives every request.
@@ -152,6 +153,12 @@ func (f *fakeMember) response(request *grovev1.Request) *grovev1.Response {
 		response.Result = &grovev1.Response_Create{Create: &grovev1.CreateResponse{
 			Path: create.Path + "0000000001", Stat: &grovev1.Stat{Czxid: fakeZxid}, Turn: grovev1.Turn_TURN_COME,
 		}}
+	}
+	if f.ignoresExists && request.GetCreate() != nil {
+		taken := &grovev1.Error{Reason: grovev1.ErrorReason_ERROR_REASON_NODE_EXISTS}
+		response.Result = &grovev1.Response_Error{Error: taken}
+	} else if f.ignoresExists {
+		response.Xid = 0
 	}
 	if request.GetAddWatch() != nil && (f.hasNoRoom || f.isCrowded.Load()) {
 		response.Result = &grovev1.Response_Error{Error: &grovev1.Error{

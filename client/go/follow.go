@@ -12,9 +12,13 @@ func follow[T any](
 	ctx context.Context, c *Client, path string, read func(context.Context) (value T, version string, err error),
 ) iter.Seq2[T, error] {
 	return func(yield func(T, error) bool) {
+		var none T
+		if err := checkCall(ctx, path); err != nil {
+			yield(none, err)
+			return
+		}
 		ctx, cancel := context.WithCancel(ctx)
 		defer cancel()
-		var none T
 		var known string
 		watch := c.watch(ctx, ctx, path)
 		for isFirst := true; !isSignaled(watch.ended); isFirst = false {

@@ -1,7 +1,6 @@
 package grove
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -12,6 +11,8 @@ import (
 	"grove/client/go/grovev1"
 )
 
+const lastAnswerLimit = 2 * time.Second
+
 // Group is a set of named members, each of which lasts as long as its session; create it with [Client.Group]. Safe for
 // concurrent use.
 type Group struct {
@@ -21,7 +22,15 @@ type Group struct {
 
 // Group returns the group at this path.
 func (c *Client) Group(path string) *Group {
-	return &Group{client: c, path: strings.TrimRight(path, "/")}
+	return &Group{client: c, path: withoutTrailingSlash(path)}
+}
+
+// memberPath checks the arguments of a call for one member, and returns the path of that member's znode.
+func (g *Group) memberPath(ctx context.Context, name string) (string, error) {
+	if name == "" || strings.Contains(name, "/") {
+		return "", failure(ErrBadArguments, "the name of a group member must be nonempty and without '/', not %q", name)
+	}
+	return strings.TrimSuffix(g.path, "/") + "/" + name, checkCall(ctx, g.path)
 }
 
 // join is a call of [Group.Join] in progress.
@@ -34,7 +43,11 @@ type join struct {
 // next session, see [Client.Keep]. If another session has the name, as after a quick restart, Join waits for that
 // session to expire, for up to twice the session timeout plus 2 s. Errors: [ErrNodeExists] when the name stays taken.
 func (g *Group) Join(ctx context.Context, name string, data []byte) error {
-	c, path, done := g.client, g.path+"/"+name, make(chan struct{})
+	path, err := g.memberPath(ctx, name)
+	if err != nil {
+		return err
+	}
+	c, done := g.client, make(chan struct{})
 	defer close(done)
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -57,8 +70,14 @@ func (g *Group) Join(ctx context.Context, name string, data []byte) error {
 			err = c.awaitDeletion(waiting, path, stat.Czxid)
 		}
 		if ctx.Err() != nil {
-			return timedOut(ctx, "the name %s was still taken: %v", name, ctx.Err())
-		} else if waiting.Err() != nil || errors.Is(err, ErrNoAuth) {
+			return c.session.timedOut(ctx, "stopped waiting for the name %s", name)
+		} else if waiting.Err() != nil {
+			if isTaken, err := c.isStillTaken(ctx, path); err != nil {
+				return err
+			} else if isTaken {
+				return taken
+			}
+		} else if errors.Is(err, ErrNoAuth) {
 			return taken
 		} else if err != nil {
 			return err
@@ -66,10 +85,22 @@ func (g *Group) Join(ctx context.Context, name string, data []byte) error {
 	}
 }
 
+// isStillTaken asks once more after the wait for a name, during which the client may have lost its connection.
+func (c *Client) isStillTaken(ctx context.Context, path string) (bool, error) {
+	ctx, cancel := context.WithTimeout(ctx, min(lastAnswerLimit, c.requestTimeout))
+	defer cancel()
+	_, exists, err := c.Exists(ctx, path)
+	return exists, err
+}
+
 // Leave removes a member that belongs to this client's session, and cancels a waiting [Group.Join] of that name. It
 // never removes the member of another session. The client finishes leaving even if the context ends first.
 func (g *Group) Leave(ctx context.Context, name string) error {
-	c, path := g.client, g.path+"/"+name
+	path, err := g.memberPath(ctx, name)
+	if err != nil {
+		return err
+	}
+	c := g.client
 	for other := range c.joins.Range {
 		if other.(*join).path == path {
 			other.(*join).stop()
@@ -88,8 +119,9 @@ func (g *Group) Leave(ctx context.Context, name string) error {
 	case err := <-outcome:
 		return err
 	case <-limit.Done():
-		text := "the client is still removing " + path
-		return &Error{Reason: string(ErrOutcomeUnknown), Message: text, MayBeApplied: true, cause: limit.Err()}
+		err := c.session.timedOut(limit, "the client is still removing %s", path)
+		err.Reason, err.MayBeApplied = string(ErrOutcomeUnknown), true
+		return err
 	}
 }
 
@@ -110,7 +142,7 @@ func (c *Client) deleteOwn(ctx context.Context, path string) error {
 
 // Members returns the names of the members, sorted.
 func (g *Group) Members(ctx context.Context) ([]string, error) {
-	names, err := g.client.Children(ctx, cmp.Or(g.path, "/"))
+	names, err := g.client.Children(ctx, g.path)
 	if errors.Is(err, ErrNoNode) {
 		return nil, nil
 	}
@@ -125,7 +157,7 @@ func (g *Group) Changes(ctx context.Context) iter.Seq2[[]string, error] {
 		names, _, version, err := g.read(ctx, false)
 		return names, version, err
 	}
-	return follow(ctx, g.client, cmp.Or(g.path, "/"), read)
+	return follow(ctx, g.client, g.path, read)
 }
 
 // ChangesWithData is like [Group.Changes], but yields the data of each member by its name. It needs the permission to
@@ -135,7 +167,7 @@ func (g *Group) ChangesWithData(ctx context.Context) iter.Seq2[map[string][]byte
 		_, data, version, err := g.read(ctx, true)
 		return data, version, err
 	}
-	return follow(ctx, g.client, cmp.Or(g.path, "/"), read)
+	return follow(ctx, g.client, g.path, read)
 }
 
 // read returns the members, and a version that changes whenever a member joins or leaves. The parent's pzxid reveals a
@@ -147,7 +179,7 @@ func (g *Group) read(
 	var parent *grovev1.Stat
 	data = map[string][]byte{}
 	names, err = collect(paged(func(token string) ([]string, string, error) {
-		list := ListOptions{WithData: withData}.request(cmp.Or(g.path, "/"), token)
+		list := ListOptions{WithData: withData}.request(g.path, token)
 		operation := &grovev1.Request_ListChildren{ListChildren: list}
 		response, err := g.client.request(ctx, &grovev1.Request{Operation: operation})
 		page := response.GetListChildren()

@@ -1,6 +1,7 @@
 package grove
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"maps"
@@ -21,11 +22,14 @@ import (
 // The znode is not recreated if this call fails, or after this client has deleted the znode or stopped waiting for its
 // deletion. The options may be [Parents] and an [ACL].
 func (c *Client) Keep(ctx context.Context, path string, data []byte, options ...CreateOption) (Node, error) {
-	op := OpCreate(path, data, append([]CreateOption{Ephemeral, PersistentParents}, options...)...)
+	op := OpCreate(path, data, options...)
 	if op.err != nil {
 		return Node{}, op.err
 	}
-	if create := op.request.GetCreate(); Mode(create.Mode) != Ephemeral || create.IfExists != 0 {
+	create := op.request.GetCreate()
+	create.Mode = cmp.Or(create.Mode, grovev1.CreateMode(Ephemeral))
+	create.CreateParents = cmp.Or(create.CreateParents, grovev1.CreateParents(PersistentParents))
+	if Mode(create.Mode) != Ephemeral || create.IfExists != 0 {
 		return Node{}, failure(ErrBadArguments, "a kept znode must be new, ephemeral and not sequential")
 	}
 	p := newPending(op.request)

@@ -76,9 +76,14 @@ func newMembers(names []string, isLearning bool) members {
 // attached notes that the current address serves the session.
 func (m *members) attached(isLocal bool) {
 	m.isCurrentLocal, m.isServing, m.failures = isLocal, true, 0
-	for _, a := range m.learned.addresses {
-		a.hasDenied = false
+	for _, a := range m.all() {
+		a.hasDenied, a.problem = false, ""
 	}
+}
+
+// all returns a new slice with the configured and the learned addresses.
+func (m *members) all() []*address {
+	return slices.Concat(m.configured.addresses, m.learned.addresses)
 }
 
 // learn replaces the learned addresses with the current member's list. An empty list, as from a member of an earlier
@@ -97,7 +102,7 @@ func (m *members) learn(names []string) {
 // advise records which members the current member recommends in the client's zone, and reports whether the client
 // should move to one of them now. Call it after learn.
 func (m *members) advise(advice *grovev1.ZoneAdvice, timeout time.Duration, now time.Time) bool {
-	m.inZone = slices.DeleteFunc(slices.Concat(m.configured.addresses, m.learned.addresses), func(a *address) bool {
+	m.inZone = slices.DeleteFunc(m.all(), func(a *address) bool {
 		return !slices.Contains(advice.GetMembers(), a.name)
 	})
 	return m.zone.isDue(advice.GetInside(), len(m.inZone) > 0, timeout, now)

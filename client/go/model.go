@@ -186,10 +186,14 @@ func (z IfMzxid) require(_, mzxid **int64) {
 	*mzxid = proto.Int64(int64(z))
 }
 
-func require(conditions []Condition, version, mzxid **int64) {
+func require(conditions []Condition, version, mzxid **int64) error {
+	if err := checkOptions(conditions); err != nil {
+		return err
+	}
 	for _, condition := range conditions {
 		condition.require(version, mzxid)
 	}
+	return nil
 }
 
 // A ReadOption of reads: a [Consistency], [MinZxid] or [AtZxid].
@@ -229,15 +233,15 @@ func (z AtZxid) read(options *grovev1.ReadOptions) {
 	options.AtZxid = proto.Int64(int64(z))
 }
 
-func readOptions(options []ReadOption) *grovev1.ReadOptions {
-	if len(options) == 0 {
-		return nil
+func readOptions(options []ReadOption) (*grovev1.ReadOptions, error) {
+	if err := checkOptions(options); err != nil || len(options) == 0 {
+		return nil, err
 	}
 	result := &grovev1.ReadOptions{}
 	for _, option := range options {
 		option.read(result)
 	}
-	return result
+	return result, nil
 }
 
 // Quota limits a subtree, including its top znode. A nil field means no limit.

@@ -43,6 +43,9 @@ type Result struct {
 
 // OpCreate creates a znode.
 func OpCreate(path string, data []byte, options ...CreateOption) Op {
+	if err := checkOptions(options); err != nil {
+		return Op{err: err}
+	}
 	request := &grovev1.CreateRequest{Path: path, Data: bytes.Clone(data)}
 	for _, option := range options {
 		if err := option.create(request); err != nil {
@@ -63,8 +66,8 @@ func OpCreate(path string, data []byte, options ...CreateOption) Op {
 // OpSet sets the data of a znode. nil and empty data are different values.
 func OpSet(path string, data []byte, conditions ...Condition) Op {
 	request := &grovev1.SetRequest{Path: path, Data: bytes.Clone(data)}
-	require(conditions, &request.ExpectedVersion, &request.ExpectedMzxid)
-	return Op{request: &grovev1.Request{Operation: &grovev1.Request_Set{Set: request}}}
+	err := require(conditions, &request.ExpectedVersion, &request.ExpectedMzxid)
+	return Op{request: &grovev1.Request{Operation: &grovev1.Request_Set{Set: request}}, err: err}
 }
 
 // OpAdd adds to the number in a znode; see [Client.Add].
@@ -76,41 +79,44 @@ func OpAdd(path string, delta int64) Op {
 // OpDelete deletes a znode without children.
 func OpDelete(path string, conditions ...Condition) Op {
 	request := &grovev1.DeleteRequest{Path: path}
-	require(conditions, &request.ExpectedVersion, &request.ExpectedMzxid)
-	return Op{request: &grovev1.Request{Operation: &grovev1.Request_Delete{Delete: request}}}
+	err := require(conditions, &request.ExpectedVersion, &request.ExpectedMzxid)
+	return Op{request: &grovev1.Request{Operation: &grovev1.Request_Delete{Delete: request}}, err: err}
 }
 
 // OpDeleteTree deletes a znode with all descendants.
 func OpDeleteTree(path string, conditions ...Condition) Op {
 	request := &grovev1.DeleteTreeRequest{Path: path}
-	require(conditions, &request.ExpectedVersion, &request.ExpectedMzxid)
-	return Op{request: &grovev1.Request{Operation: &grovev1.Request_DeleteTree{DeleteTree: request}}}
+	err := require(conditions, &request.ExpectedVersion, &request.ExpectedMzxid)
+	return Op{request: &grovev1.Request{Operation: &grovev1.Request_DeleteTree{DeleteTree: request}}, err: err}
 }
 
 // OpGet reads a znode. A commit allows no options.
 func OpGet(path string, options ...ReadOption) Op {
-	request := &grovev1.GetRequest{Path: path, Read: readOptions(options)}
-	return Op{request: &grovev1.Request{Operation: &grovev1.Request_Get{Get: request}}}
+	read, err := readOptions(options)
+	request := &grovev1.GetRequest{Path: path, Read: read}
+	return Op{request: &grovev1.Request{Operation: &grovev1.Request_Get{Get: request}}, err: err}
 }
 
 // OpExists reads the metadata of a znode that need not exist. A commit allows no options.
 func OpExists(path string, options ...ReadOption) Op {
-	request := &grovev1.ExistsRequest{Path: path, Read: readOptions(options)}
-	return Op{request: &grovev1.Request{Operation: &grovev1.Request_Exists{Exists: request}}}
+	read, err := readOptions(options)
+	request := &grovev1.ExistsRequest{Path: path, Read: read}
+	return Op{request: &grovev1.Request{Operation: &grovev1.Request_Exists{Exists: request}}, err: err}
 }
 
 // OpChildren reads the names of the children of a znode; outside of a commit only the first 10,000. A commit allows no
 // options.
 func OpChildren(path string, options ...ReadOption) Op {
-	request := &grovev1.ListChildrenRequest{Path: path, Read: readOptions(options)}
-	return Op{request: &grovev1.Request{Operation: &grovev1.Request_ListChildren{ListChildren: request}}}
+	read, err := readOptions(options)
+	request := &grovev1.ListChildrenRequest{Path: path, Read: read}
+	return Op{request: &grovev1.Request{Operation: &grovev1.Request_ListChildren{ListChildren: request}}, err: err}
 }
 
 // OpCheck makes a commit fail if the znode does not exist, or does not meet the conditions. Only for commits.
 func OpCheck(path string, conditions ...Condition) Op {
 	request := &grovev1.CheckRequest{Path: path}
-	require(conditions, &request.ExpectedVersion, &request.ExpectedMzxid)
-	return Op{condition: &grovev1.CommitOperation{Operation: &grovev1.CommitOperation_Check{Check: request}}}
+	err := require(conditions, &request.ExpectedVersion, &request.ExpectedMzxid)
+	return Op{condition: &grovev1.CommitOperation{Operation: &grovev1.CommitOperation_Check{Check: request}}, err: err}
 }
 
 // OpCheckNotExists makes a commit fail if the znode exists. Only for commits.

@@ -17,6 +17,9 @@ type queueEntry struct {
 }
 
 func (c *Client) contend(ctx context.Context, path string, claim claim) (*Held, error) {
+	if err := checkCall(ctx, path); err != nil {
+		return nil, err
+	}
 	if claim.isTry {
 		var cancel context.CancelFunc
 		ctx, cancel = c.withRequestTimeout(ctx)
@@ -37,7 +40,7 @@ func (c *Client) contend(ctx context.Context, path string, claim claim) (*Held, 
 		case <-ctx.Done():
 		}
 	case ctx.Err() != nil:
-		return nil, timedOut(ctx, "%s was not acquired in time: %v", at.queue, ctx.Err())
+		return nil, c.session.timedOut(ctx, "%s was not acquired in time", path)
 	case at.incarnation.ctx.Err() != nil:
 		return nil, context.Cause(at.incarnation.ctx)
 	}

@@ -10,8 +10,9 @@ import (
 
 // Quota returns the quota of a path and its usage. Errors: [ErrNoNode] when it has none.
 func (c *Client) Quota(ctx context.Context, path string, options ...ReadOption) (QuotaUsage, error) {
-	get := &grovev1.GetQuotaRequest{Path: path, Read: readOptions(options)}
-	response, err := c.request(ctx, &grovev1.Request{Operation: &grovev1.Request_GetQuota{GetQuota: get}})
+	read, request := c.reader(path, options)
+	get := &grovev1.GetQuotaRequest{Path: path, Read: read}
+	response, err := request(ctx, &grovev1.Request{Operation: &grovev1.Request_GetQuota{GetQuota: get}})
 	if err != nil {
 		return QuotaUsage{}, err
 	}
@@ -20,9 +21,10 @@ func (c *Client) Quota(ctx context.Context, path string, options ...ReadOption) 
 
 // Quotas returns the quotas at and below a path with their usage, sorted by path.
 func (c *Client) Quotas(ctx context.Context, path string, options ...ReadOption) ([]QuotaUsage, error) {
+	read, request := c.reader(path, options)
 	return collect(paged(func(token string) (quotas []QuotaUsage, next string, err error) {
-		list := &grovev1.ListQuotasRequest{Path: path, Read: readOptions(options), PageToken: token}
-		response, err := c.request(ctx, &grovev1.Request{Operation: &grovev1.Request_ListQuotas{ListQuotas: list}})
+		list := &grovev1.ListQuotasRequest{Path: path, Read: read, PageToken: token}
+		response, err := request(ctx, &grovev1.Request{Operation: &grovev1.Request_ListQuotas{ListQuotas: list}})
 		for _, usage := range response.GetListQuotas().GetQuotas() {
 			quotas = append(quotas, usageOf(usage))
 		}

@@ -14,6 +14,18 @@ import (
 // requester makes a request: [Client.request] or [Client.requestWithRetry].
 type requester func(context.Context, *grovev1.Request) (*grovev1.Response, error)
 
+// reader converts the options of a read, and returns the requester for it, which fails if an argument is invalid.
+func (c *Client) reader(path string, options []ReadOption) (*grovev1.ReadOptions, requester) {
+	read, err := readOptions(options)
+	if invalid := checkPath(path); invalid != nil {
+		err = invalid
+	}
+	if err != nil {
+		return nil, func(context.Context, *grovev1.Request) (*grovev1.Response, error) { return nil, err }
+	}
+	return read, c.request
+}
+
 // paged yields the items of all pages. page reads the one with this token, and returns the token of the next.
 func paged[T any](page func(token string) (items []T, next string, err error)) iter.Seq2[T, error] {
 	return func(yield func(T, error) bool) {
@@ -61,9 +73,10 @@ func (c *Client) Exists(ctx context.Context, path string, options ...ReadOption)
 
 // Children returns the names of all children, sorted, as of one zxid.
 func (c *Client) Children(ctx context.Context, path string, options ...ReadOption) ([]string, error) {
+	read, request := c.reader(path, options)
 	return collect(paged(func(token string) ([]string, string, error) {
-		list := &grovev1.ListChildrenRequest{Path: path, Read: readOptions(options), PageToken: token}
-		response, err := c.request(ctx, &grovev1.Request{Operation: &grovev1.Request_ListChildren{ListChildren: list}})
+		list := &grovev1.ListChildrenRequest{Path: path, Read: read, PageToken: token}
+		response, err := request(ctx, &grovev1.Request{Operation: &grovev1.Request_ListChildren{ListChildren: list}})
 		return response.GetListChildren().GetNames(), response.GetListChildren().GetNextPageToken(), err
 	}))
 }
@@ -94,11 +107,12 @@ type ListOptions struct {
 // List reads the children of a znode with their metadata, page by page as of one zxid. It needs the permission to read
 // each of them. An error ends the sequence.
 func (c *Client) List(ctx context.Context, path string, of ListOptions, options ...ReadOption) iter.Seq2[Node, error] {
-	read, parent := readOptions(options), strings.TrimSuffix(path, "/")
+	read, request := c.reader(path, options)
+	parent := strings.TrimSuffix(path, "/")
 	return paged(func(token string) (nodes []Node, next string, err error) {
 		list := of.request(path, token)
 		list.Read, list.WithStat = read, true
-		response, err := c.request(ctx, &grovev1.Request{Operation: &grovev1.Request_ListChildren{ListChildren: list}})
+		response, err := request(ctx, &grovev1.Request{Operation: &grovev1.Request_ListChildren{ListChildren: list}})
 		for _, child := range response.GetListChildren().GetChildren() {
 			nodes = append(nodes, Node{Path: parent + "/" + child.Name, Data: child.Data, Stat: statOf(child.Stat)})
 		}
@@ -142,13 +156,14 @@ type ScanOptions struct {
 func (c *Client) ScanWith(
 	ctx context.Context, path string, of ScanOptions, options ...ReadOption,
 ) iter.Seq2[Node, error] {
+	read, request := c.reader(path, options)
 	first := &grovev1.ScanRequest{
-		Path: path, WithData: of.WithData, PageSize: clamped(of.PageSize), Read: readOptions(options),
+		Path: path, WithData: of.WithData, PageSize: clamped(of.PageSize), Read: read,
 	}
 	if of.Depth != 0 {
 		first.Depth = proto.Int32(clamped(of.Depth))
 	}
-	return scan(ctx, c.request, first)
+	return scan(ctx, request, first)
 }
 
 func scan(ctx context.Context, request requester, first *grovev1.ScanRequest) iter.Seq2[Node, error] {
@@ -173,19 +188,21 @@ type Size struct {
 
 // Size returns a subtree's descendant count and data size. The time depends only on the depth of the path.
 func (c *Client) Size(ctx context.Context, path string, options ...ReadOption) (Size, error) {
-	count := &grovev1.CountDescendantsRequest{Path: path, Read: readOptions(options)}
+	read, request := c.reader(path, options)
+	count := &grovev1.CountDescendantsRequest{Path: path, Read: read}
 	operation := &grovev1.Request_CountDescendants{CountDescendants: count}
-	response, err := c.request(ctx, &grovev1.Request{Operation: operation})
+	response, err := request(ctx, &grovev1.Request{Operation: operation})
 	counted := response.GetCountDescendants()
 	return Size{Descendants: counted.GetDescendants(), Bytes: counted.GetDataBytes()}, err
 }
 
 // Ephemerals returns the paths of this session's ephemerals at and below a path, sorted.
 func (c *Client) Ephemerals(ctx context.Context, path string, options ...ReadOption) ([]string, error) {
+	read, request := c.reader(path, options)
 	return collect(paged(func(token string) ([]string, string, error) {
-		list := &grovev1.ListEphemeralsRequest{Path: path, Read: readOptions(options), PageToken: token}
+		list := &grovev1.ListEphemeralsRequest{Path: path, Read: read, PageToken: token}
 		operation := &grovev1.Request_ListEphemerals{ListEphemerals: list}
-		response, err := c.request(ctx, &grovev1.Request{Operation: operation})
+		response, err := request(ctx, &grovev1.Request{Operation: operation})
 		return response.GetListEphemerals().GetPaths(), response.GetListEphemerals().GetNextPageToken(), err
 	}))
 }
@@ -200,8 +217,15 @@ type ReadResult struct {
 // BatchRead performs several reads at the same zxid; each succeeds or fails on its own. The operations are [OpGet],
 // [OpExists] and [OpChildren], without options of their own.
 func (c *Client) BatchRead(ctx context.Context, ops []Op, options ...ReadOption) ([]ReadResult, error) {
-	batch := &grovev1.BatchReadRequest{Read: readOptions(options)}
+	read, err := readOptions(options)
+	if err != nil {
+		return nil, err
+	}
+	batch := &grovev1.BatchReadRequest{Read: read}
 	for i, op := range ops {
+		if op.err != nil {
+			return nil, op.err
+		}
 		to := &grovev1.BatchReadOperation{}
 		switch from := op.request.GetOperation().(type) {
 		case *grovev1.Request_Get:

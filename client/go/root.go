@@ -40,8 +40,12 @@ func (r root) with(named string) (root, error) {
 	return root(named), nil
 }
 
-// add makes the paths of an unsent request absolute. An invalid path stays invalid, so that the member rejects it.
+// add checks the paths of an unsent request, and makes them absolute. An invalid path stays invalid, so that the member
+// rejects it.
 func (r root) add(p *pending) {
+	if p.malformed == nil {
+		p.malformed = checkPaths(p.request)
+	}
 	if r == "" || p.malformed != nil {
 		return
 	}

@@ -2,8 +2,10 @@ package grove
 
 import (
 	"context"
+	"log/slog"
 	"net"
 	"strconv"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -66,8 +68,7 @@ func newSession(config *Config, addresses []string) *session {
 		kept:       kept{},
 		states:     states{added: make(chan struct{})},
 		heartbeats: heartbeats{timeout: config.SessionTimeout},
-		problem: failure(ErrTimeout,
-			"no member has answered yet: are the addresses right, and does the client use TLS if the members do?"),
+		problem:    failure(ErrTimeout, "no response from %s yet", strings.Join(addresses, ", ")),
 	}
 	s.incarnation.Store(newIncarnation())
 	go s.run(ctx)
@@ -111,11 +112,8 @@ func (s *session) giveUp(p *pending, why error) *Error {
 	if isSignaled(p.done) {
 		return p.err
 	}
-	text := why.Error()
-	if !s.isConnected {
-		text += ": " + s.problem.Message
-	}
-	result := &Error{Reason: string(ErrTimeout), Message: "no answer in time: " + text, cause: why}
+	result := failure(ErrTimeout, "no response in time: %v; %s", why, s.connectionText())
+	result.cause = why
 	if p.request.WriteNumber != 0 {
 		result.Reason, result.MayBeApplied = string(ErrOutcomeUnknown), true
 	}
@@ -151,9 +149,10 @@ func (s *session) close(limit time.Duration) error {
 // run serves the session at one member after the other until it ends.
 func (s *session) run(ctx context.Context) {
 	defer close(s.done)
-	var renewing tasks
-	defer renewing.Wait()
+	var background tasks
+	defer background.Wait()
 	defer s.cancel()
+	background.Go(func() { s.reportOutages(ctx, s.config.Logger, firstWarningDelay, warningInterval) })
 	if s.config.Token != nil {
 		previousProblem := s.swapProblem(failure(ErrTimeout, "the token source has not answered yet"))
 		token, problem := s.fetchToken(ctx)
@@ -164,13 +163,20 @@ func (s *session) run(ctx context.Context) {
 			return
 		}
 		s.swapProblem(previousProblem)
-		renewing.Go(func() { s.renewTokens(ctx, token) })
+		background.Go(func() { s.renewTokens(ctx, token) })
 	}
 	for {
 		problem := s.serve(ctx, s.members.current)
 		s.mu.Lock()
 		if stuck := s.window.failOldest(); stuck != nil {
 			problem = stuck
+		}
+		if problem != nil && ctx.Err() == nil {
+			s.noteProblem(problem)
+		}
+		level := slog.LevelDebug // Failed attempts are frequent, and reportOutages summarizes them.
+		if s.members.isServing {
+			level = slog.LevelInfo
 		}
 		end := s.endAfter(ctx, problem)
 		switch {
@@ -187,10 +193,11 @@ func (s *session) run(ctx context.Context) {
 			}
 			if end.Is(ErrSessionExpired) {
 				s.config.Logger.Warn("grove: session expired", "reason", end)
+			} else if end.Is(ErrAuthFailed) && isSignaled(s.opened) {
+				s.config.Logger.Warn("grove: credential rejected, the client has ended", "reason", end)
 			}
 			return
 		}
-		s.problem = problem
 		if problem.Reason == string(ErrOverloaded) {
 			s.window.overloaded()
 		}
@@ -206,7 +213,7 @@ func (s *session) run(ctx context.Context) {
 		} else if problem.Is(ErrTooLarge) {
 			s.config.Logger.Warn("grove: request failed", "reason", problem)
 		} else {
-			s.config.Logger.Info("grove: stream ended", "reason", problem)
+			s.config.Logger.Log(ctx, level, "grove: stream ended", "reason", problem)
 		}
 		if ms, err := strconv.Atoi(problem.Metadata["retry_after_ms"]); err == nil {
 			delay = max(delay, time.Duration(ms)*time.Millisecond)
@@ -234,7 +241,7 @@ func (s *session) endAfter(ctx context.Context, problem *Error) *Error {
 		if s.credential == nil {
 			return failure(ErrClosed, "the client is closed")
 		}
-		return failure(ErrTimeout, "the session could not be closed and will expire: %s", s.problem.Message)
+		return failure(ErrTimeout, "the session could not be closed and will expire: %s", s.connectionText())
 	case problem.Is(ErrAuthFailed):
 		return problem
 	case s.credential != nil:
@@ -248,7 +255,7 @@ func (s *session) endAfter(ctx context.Context, problem *Error) *Error {
 	if problem.Reason != string(ErrTLS) {
 		s.tlsFailures = 0
 	} else if s.tlsFailures++; s.tlsFailures >= s.members.round() {
-		return problem
+		return failure(ErrTLS, "%s", s.connectionText())
 	}
 	if problem.Reason == string(ErrBadArguments) {
 		return problem
@@ -374,7 +381,7 @@ func (s *session) attached(response *grovev1.Opened, requestedAt time.Time, isLo
 		s.ready()
 	} else {
 		s.tokens.restart()
-		s.problem = failure(ErrTimeout, "the member has not accepted the token yet")
+		s.problem = failure(ErrTimeout, "member %s has not accepted the token yet", s.members.current.name)
 	}
 	return nil
 }

@@ -3,6 +3,7 @@ package grove
 import (
 	"context"
 	"net"
+	"slices"
 	"sync/atomic"
 	"time"
 
@@ -10,23 +11,38 @@ import (
 	"google.golang.org/grpc/connectivity"
 )
 
-const controlBytesMax = 128
+const (
+	controlBytesMax  = 128
+	greetingBytesMax = 128
+)
 
 // timedSocket records when bytes last arrived, so that a slow transfer is not mistaken for a silent member.
 type timedSocket struct {
 	net.Conn
 	opened      time.Time
-	lastRead    atomic.Int64 // When bytes last arrived, in nanoseconds since the socket was opened.
-	lastContent atomic.Int64 // Like lastRead, but only for reads too large to be just HTTP/2 control frames.
+	lastRead    atomic.Int64           // When bytes last arrived, in nanoseconds since the socket was opened.
+	lastContent atomic.Int64           // Like lastRead, but only for reads too large to be just HTTP/2 control frames.
+	greeting    atomic.Pointer[[]byte] // The first bytes that have arrived; nil before that.
 }
 
 func (t *timedSocket) Read(buffer []byte) (int, error) {
 	count, err := t.Conn.Read(buffer)
 	t.lastRead.Store(int64(time.Since(t.opened)))
+	if first := t.firstBytes(); len(first) < greetingBytesMax {
+		longer := slices.Concat(first, buffer[:min(count, greetingBytesMax)])
+		t.greeting.Store(&longer)
+	}
 	if count > controlBytesMax {
 		t.lastContent.Store(t.lastRead.Load())
 	}
 	return count, err
+}
+
+func (t *timedSocket) firstBytes() []byte {
+	if first := t.greeting.Load(); first != nil {
+		return *first
+	}
+	return nil
 }
 
 // lastProgress returns when bytes last arrived. HTTP/2 control frames can be excluded, because a proxy sends them even

@@ -50,8 +50,12 @@ type StateChange struct {
 }
 
 // States yields the current state, and then each change, until [StateClosed] or the end of the context. An application
-// that falls more than 100 changes behind misses the oldest ones; a changed SessionID still reveals an expiry.
+// that falls more than 100 changes behind misses the oldest ones; a changed SessionID still reveals an expiry. It
+// panics if the context is nil.
 func (c *Client) States(ctx context.Context) iter.Seq[StateChange] {
+	if err := checkContext(ctx); err != nil {
+		panic(err)
+	}
 	return func(yield func(StateChange) bool) {
 		s := c.session
 		s.mu.Lock()

@@ -22,17 +22,25 @@ func (s *session) serve(ctx context.Context, member *address) (problem *Error) {
 
 	s.mu.Lock()
 	connectLimit, openLimit := s.members.timeouts(s.heartbeats.timeout, s.credential != nil, s.lease().Load().remaining())
+	if member.problem == "" {
+		member.problem = "member " + member.name + ": no response yet"
+	}
 	s.mu.Unlock()
-	limit := time.AfterFunc(connectLimit, func() { leave("does not answer") })
+	limit := time.AfterFunc(connectLimit, func() { leave("does not respond") })
 	defer limit.Stop()
 	socket := &timedSocket{Conn: s.nextSocket, opened: time.Now()}
 	if s.nextSocket = nil; socket.Conn == nil {
 		var err error
 		if socket.Conn, err = member.dial(ctx, s.resolve); err != nil {
-			return ofCall(ctx, failure(ErrTimeout, "member %s: %v", member.name, err), member.name)
+			return ofCall(ctx, ofDial(err, member.name), member.name)
 		}
 	}
 	defer socket.Close() //nolint:errcheck // It fails only when it is closed already.
+	defer func() {
+		if s.config.TLS == nil && demandsTLS(socket.firstBytes()) {
+			problem = failure(ErrTLS, "member %s accepts only TLS; set Config.TLS", member.name)
+		}
+	}()
 	connection, err := s.config.connection(member.name, socket)
 	if err != nil {
 		return ofCall(ctx, err, member.name)
@@ -74,7 +82,8 @@ func (s *session) serve(ctx context.Context, member *address) (problem *Error) {
 	running.Go(func() { s.write(ctx, stream) })
 	running.Go(func() {
 		if s.awaitSilence(ctx, socket) {
-			cancel(&Error{Reason: string(ErrTimeout), Message: "member " + member.name + " is not responding", isBreak: true})
+			text := "member " + member.name + " does not respond"
+			cancel(&Error{Reason: string(ErrTimeout), Message: text, isBreak: true})
 		}
 	})
 	running.Go(func() {

@@ -90,7 +90,7 @@ func (s *session) handleTokenResponse(response *grovev1.Response) {
 		s.ready()
 		return
 	}
-	s.problem = ofResponse(response.GetError())
+	s.noteProblem(ofResponse(response.GetError()))
 	if !isSignaled(s.opened) && s.problem.Is(ErrTokenExpired) {
 		s.rejection, s.isClosing = s.problem, true
 	}

@@ -99,6 +99,9 @@ func FromZxid(zxid int64) WatchOption {
 func Only(types ...ChangeType) WatchOption {
 	types = slices.Clone(types)
 	return func(request *grovev1.AddWatchRequest) {
+		if request.Filter.Types == nil {
+			request.Filter.Types = []grovev1.EventType{} // Distinguishes Only without types from no such option.
+		}
 		for _, kind := range types {
 			request.Filter.Types = append(request.Filter.Types, grovev1.EventType(kind))
 		}
@@ -141,6 +144,25 @@ func (w *Watch) Changes() <-chan Change {
 func (w *Watch) Err() error {
 	<-w.ended
 	return w.err
+}
+
+// checkWatchOptions rejects options that would be ignored.
+func checkWatchOptions(options []WatchOption) error {
+	all := &grovev1.AddWatchRequest{Filter: &grovev1.WatchFilter{}}
+	for i, option := range options {
+		if option == nil {
+			return nilOption(i)
+		}
+		depth, zxid := all.GetFilter().Depth, all.FromZxid
+		option(all)
+		if (depth != nil && *depth != all.Filter.GetDepth()) || (zxid != nil && *zxid != all.GetFromZxid()) {
+			return failure(ErrBadArguments, "option %d contradicts an earlier one; pass only one Depth and FromZxid", i)
+		}
+	}
+	if all.Filter.Types != nil && len(all.Filter.Types) == 0 {
+		return failure(ErrBadArguments, "Only needs at least one type of change")
+	}
+	return nil
 }
 
 func newWatch(path string, options []WatchOption) *Watch {

@@ -79,7 +79,7 @@ func (e *Ensemble) Leader(ctx context.Context) (Member, error) {
 				named[leader]++
 				hasResponded[member.ID] = true
 			} else if ctx.Err() == nil {
-				problem = err
+				problem = fmt.Errorf("member %s: %w", member.Address, err)
 			}
 		}
 		for _, member := range e.Members {
@@ -88,7 +88,7 @@ func (e *Ensemble) Leader(ctx context.Context) (Member, error) {
 			}
 		}
 	}
-	return Member{}, fmt.Errorf("grovetest: there is no leader: %w", errors.Join(ctx.Err(), problem))
+	return Member{}, fmt.Errorf("grovetest: no majority named a leader: %w", errors.Join(ctx.Err(), problem))
 }
 
 // KillLeader kills the leader's process, and returns when it no longer responds. An ensemble of three survives one
