@@ -48,7 +48,8 @@ func ofTransport(response *status.Status, member string) *Error {
 		reason, cause = ErrTLS, "the TLS handshake failed; check that this is a member's client port, with TLS"
 	case response.Code() == codes.ResourceExhausted:
 		reason, cause = ErrOverloaded, "a limit is exceeded"
-	case response.Code() == codes.Unimplemented, has("server preface", "content-type"):
+	case response.Code() == codes.Unimplemented, has("preface", "content-type", "write tcp", "while dialing"):
+		// A hang-up can surface while gRPC reads or writes the HTTP/2 preface, or when it tries to dial again.
 		cause = "the server hung up or speaks another protocol; check that this is a member's client port"
 	}
 	result := failure(reason, "member %s: %s (%s: %s)", member, cause, response.Code(), response.Message())
