@@ -8,7 +8,6 @@ import io.grove.client.MemberStatus;
 import io.grove.client.internal.EnsembleSurvey;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
@@ -18,13 +17,6 @@ import picocli.CommandLine.Mixin;
 public abstract class ConnectedCommand extends BaseCommand {
     private static final Duration SURVEY_LIMIT = Duration.ofSeconds(1);
     private static final int FIRST_NUMBERS_LEVEL = 2;
-
-    /**
-     * Matches the error messages of gRPC and Netty when the port speaks another protocol, or the member does not
-     * implement the RPC.
-     */
-    private static final String WRONG_PORT = "INTERNAL: http2 exception.*|UNIMPLEMENTED: Method not found.*"
-            + "|UNAVAILABLE: (Network closed|io exception.*reset by peer).*";
 
     @Mixin
     private final ConnectionOptions connection = new ConnectionOptions();
@@ -58,12 +50,6 @@ public abstract class ConnectedCommand extends BaseCommand {
         String cause = failure.metadata().get("ended_by");
         if (cause != null) {
             return explained(new GroveException(Reason.valueOf(cause), message));
-        }
-        String plain = message.replaceFirst(
-                WRONG_PORT, "gave no valid answer: is it a running, up-to-date member, at its client port?");
-        if (!plain.equals(message)) {
-            Reason reason = failure.reason() == Reason.INTERNAL ? Reason.REQUEST_TIMEOUT : failure.reason();
-            return explained(new GroveException(reason, plain.replaceFirst("^gave", "the server gave")));
         }
         return switch (failure.reason()) {
             case REQUEST_TIMEOUT, NO_LEADER, OUTCOME_UNKNOWN -> {
@@ -100,14 +86,6 @@ public abstract class ConnectedCommand extends BaseCommand {
         return quick.responses().isEmpty() ? fullSurvey() : quick;
     }
 
-    /**
-     * Why the ensemble is unavailable; empty if it works. An outage that is seen with the short timeout is checked
-     * again with the full timeout, because members may only be slow.
-     */
-    public final Optional<String> confirmedOutage() {
-        return quickSurvey().outage().flatMap(suspected -> fullSurvey().outage());
-    }
-
     private EnsembleSurvey fullSurvey() {
         return EnsembleSurvey.of(connection().clientConfig(), connection().hasServers());
     }
@@ -119,9 +97,18 @@ public abstract class ConnectedCommand extends BaseCommand {
     public final List<MemberStatus> statuses() {
         EnsembleSurvey survey = surveyWithRetry();
         if (survey.responses().isEmpty()) {
-            throw new GroveException(Reason.REQUEST_TIMEOUT, "no member reports its status; nothing was changed");
+            String causes = String.join("; ", causes(survey));
+            throw new GroveException(
+                    Reason.REQUEST_TIMEOUT, "no member reports its status; nothing was changed: " + causes);
         }
         return survey.responses();
+    }
+
+    /** Each address with its problem, for a survey that no member has answered. */
+    protected static List<String> causes(EnsembleSurvey survey) {
+        return survey.members().stream()
+                .map(member -> member.name() + ": " + member.obstacle())
+                .toList();
     }
 
     /** Gives access to history, which requires a build that includes the server. */

@@ -56,9 +56,11 @@ public final class ConnectionOptions {
             paramLabel = "NAME",
             description = "A connection saved by 'grove context add'; other options override its values. Default:"
                     + " $GROVE_CONTEXT, or the current context")
+    @MayBeEmpty
     private @Nullable String context;
 
     @Option(names = "--zone", paramLabel = "NAME", description = "Prefers members in this zone. Default: $GROVE_ZONE")
+    @MayBeEmpty
     private @Nullable String zone;
 
     @Option(
@@ -252,7 +254,8 @@ public final class ConnectionOptions {
 
     /** Fails unless a member accepts connections within {@code --wait}. The ensemble may still lack a leader. */
     public void requireReachable() {
-        Reachability.require(servers(), waiting());
+        ConnectionWarnings warnings = new ConnectionWarnings(this::warn, ConnectionWarnings.nowMs());
+        Reachability.require(servers(), waiting(), problem -> warnings.check(problem, ConnectionWarnings.nowMs()));
     }
 
     /** The {@code --wait} value, or null if it was not given. */
@@ -276,7 +279,6 @@ public final class ConnectionOptions {
      * @throws ParameterException if mutually exclusive options are given
      */
     public ClientConfig clientConfig() {
-        rejectEmptyFileNames();
         ClientConfig config =
                 named().withRequestTimeout(timeout).withClientName("grove cli").withZone(zone());
         Optional<TokenSource> token = token();
@@ -294,20 +296,6 @@ public final class ConnectionOptions {
             return ZoneName.of(zone == null ? environment.getOrDefault("GROVE_ZONE", "") : zone);
         } catch (IllegalArgumentException e) {
             throw wrongUsage((zone == null ? "$GROVE_ZONE: " : "--zone: ") + e.getMessage());
-        }
-    }
-
-    /**
-     * Rejects empty file names in options. An unset script variable expands to an empty file name, which Java treats as
-     * the working directory.
-     */
-    private void rejectEmptyFileNames() {
-        for (OptionSpec option : command == null ? List.<OptionSpec>of() : command.options()) {
-            if (has(option)
-                    && option.getValue() instanceof Path file
-                    && file.toString().isEmpty()) {
-                throw wrongUsage(option.longestName() + " is empty; it requires a file name");
-            }
         }
     }
 

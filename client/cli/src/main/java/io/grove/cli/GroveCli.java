@@ -200,6 +200,10 @@ public final class GroveCli implements ClientSource {
             }
             last.getCommandSpec().version(parsed.commandSpec().version());
         }
+        if (last.getCommand() instanceof BaseCommand command
+                && commands.stream().noneMatch(CommandLine::isUsageHelpRequested)) {
+            ArgumentRules.check(command, last.getParseResult());
+        }
         return new CommandLine.RunLast().execute(parsed);
     }
 
@@ -249,6 +253,9 @@ public final class GroveCli implements ClientSource {
         return switch (failure.reason()) {
             case REQUEST_TIMEOUT, TLS_FAILED, OUTCOME_UNKNOWN, SESSION_EXPIRED, NO_LEADER, ISSUER_UNAVAILABLE, CLOSED ->
                 NO_CONNECTION;
+            // A server that is not a member has rejected nothing, and scripts take code 1 for "does not exist".
+            case UNIMPLEMENTED ->
+                String.valueOf(failure.getMessage()).contains("no valid answer") ? NO_CONNECTION : REFUSED;
             case INTERNAL -> INTERNAL;
             default -> REFUSED;
         };

@@ -102,7 +102,6 @@ class ContextCommandTest {
                 .isEmpty();
         assertThatThrownBy(() -> config("--auth", "digest:a:b", "--token-file", "x"))
                 .hasMessageContaining("are mutually exclusive");
-        assertThatThrownBy(() -> config("--token-file", "")).hasMessageContaining("--token-file is empty");
         assertThatThrownBy(() -> config("--token-command", " ")).hasMessageContaining("--token-command is empty");
     }
 

@@ -260,11 +260,28 @@ class GroveCliTest {
     }
 
     @Test
+    void emptyArgumentsAreUsageErrorsUnlessTheyHaveAMeaning() {
+        for (String line : List.of(
+                "get,",
+                "locks,",
+                "members,transfer,",
+                "audit,--user,",
+                "sessions,list,--tenant=",
+                "get,/app,--token-file,",
+                "watch,/app,--exec,")) {
+            assertThat(run(line.split(",", -1))).as(line).isEqualTo(2);
+            assertThat(err()).as(line).contains("is empty, but needs a value");
+        }
+
+        assertThat(run("ls", "/app", "--after", "", "--zone", "")).isZero();
+    }
+
+    @Test
     void exitCodeIsThreeWhenNoMemberIsReachable() {
         members.close();
 
         assertThat(run("status")).isEqualTo(3);
-        assertThat(err()).startsWith("grove: no member answers: 127.0.0.1:").hasLineCount(1);
+        assertThat(err()).startsWith("grove: no member answers: 127.0.0.1:").contains("connection refused");
         for (String command : List.of("get /app", "create /app", "watch /app", "ls /app", "top", "audit")) {
             assertThat(run(command.split(" "))).isEqualTo(3);
             assertThat(err())

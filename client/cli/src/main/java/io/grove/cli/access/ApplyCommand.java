@@ -93,8 +93,8 @@ public final class ApplyCommand extends ConnectedCommand {
     }
 
     private int apply(PolicyFile wanted) {
-        if (acl != null || isInParts) {
-            throw wrongUsage("--acl and --in-parts are for znodes, and " + file + " describes a policy");
+        if (acl != null || isInParts || spec().commandLine().getParseResult().hasMatchedOption("--skip-max")) {
+            throw wrongUsage("--skip-max, --acl and --in-parts are for znodes, and " + file + " describes a policy");
         }
         ClientConfig config = connection().configWithoutSession();
         connection().requireReachable();

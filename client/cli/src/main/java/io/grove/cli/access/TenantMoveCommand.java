@@ -77,9 +77,6 @@ abstract class TenantMoveCommand extends ConnectedCommand {
 
         @Override
         int run(TenantMoves moves) throws InterruptedException {
-            if (context.isEmpty()) {
-                throw wrongUsage("--to is empty; it requires a context name");
-            }
             ClientConfig destination = reached(ownConnection().ofContext(context));
             TenantMoves.Options options = new TenantMoves.Options(isDryRun, mayLeaveBehind, output()::incomplete);
             TenantMoves.Arrival arrival = moves.move(reached(connection()), destination, options);

@@ -153,6 +153,7 @@ public final class AuditCommand extends ConnectedCommand {
     private void follow(AuditSurvey survey, Set<String> remarksAtFirst) throws InterruptedException {
         AuditText text = new AuditText(path);
         Set<String> known = remarksAtFirst;
+        boolean wasComplete = survey.isComplete();
         while (!output().isReaderGone() && !OutputPipe.hasNoReader()) {
             Thread.sleep(PAUSE_MS);
             for (AuditRecord record : survey.newRecords()) {
@@ -164,6 +165,10 @@ public final class AuditCommand extends ConnectedCommand {
                     output().incomplete(remark);
                 }
             }
+            if (!wasComplete && survey.isComplete()) {
+                output().warning("all members respond again");
+            }
+            wasComplete = survey.isComplete();
             known = remarks;
         }
     }

@@ -25,6 +25,9 @@ abstract class SurveyCommand extends ConnectedCommand {
         EnsembleSurvey survey =
                 EnsembleSurvey.of(connection().clientConfig(), connection().hasServers());
         int exitCode = judge(survey);
+        if (survey.responses().isEmpty()) {
+            causes(survey).forEach(cause -> output().remark("grove: " + cause));
+        }
         for (EnsembleSurvey.Entry member : survey.members()) {
             if (member.lag().isPresent()) {
                 output().incomplete(member.name()

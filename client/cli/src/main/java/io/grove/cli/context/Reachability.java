@@ -11,10 +11,12 @@ import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -41,6 +43,11 @@ public final class Reachability {
      * @throws ConnectionRefused if all members still refuse connections after that time
      */
     public static void require(List<MemberAddress> members, Duration wait) {
+        require(members, wait, problem -> {});
+    }
+
+    /** The same, and reports the errors before each retry, and an empty value at the end of the wait. */
+    public static void require(List<MemberAddress> members, Duration wait, Consumer<Optional<String>> progress) {
         Executor later = CompletableFuture.delayedExecutor(PAUSE_MS, TimeUnit.MILLISECONDS, THREADS);
         long begin = System.nanoTime();
         String rejections = rejections(members);
@@ -50,9 +57,11 @@ public final class Reachability {
                         + ": is the ensemble running? '--wait 30s' waits for one member, and --servers or"
                         + " GROVE_SERVERS selects other members");
             }
+            progress.accept(Optional.of(rejections));
             rejections = CompletableFuture.supplyAsync(() -> rejections(members), later)
                     .join();
         }
+        progress.accept(Optional.empty());
     }
 
     /** The connection errors of all members; empty if any member does not refuse the connection. */
@@ -86,7 +95,7 @@ public final class Reachability {
         try {
             probe(member, InetAddress.getAllByName(member.host()));
         } catch (UnknownHostException e) {
-            throw new ConnectionRefused("the host of " + member + " is not known");
+            throw new ConnectionRefused("the host name of " + member + " cannot be resolved");
         }
     }
 

@@ -9,8 +9,10 @@ import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
 import io.grove.client.recipe.LeaderElection;
 import io.grove.client.recipe.LeaderElection.Leadership;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
 /** {@code grove elect}: runs a program while this process is the elected leader. */
@@ -35,24 +37,17 @@ public final class ElectCommand extends HoldingCommand {
     @Override
     public Integer call() throws Exception {
         Program.requireSupportedPlatform(spec());
-        connection().requireReachable();
-        try (SignalRelay signals = new SignalRelay()) {
-            OptionalInt code;
-            do {
-                code = lead(signals);
-            } while (code.isEmpty());
-            return code.getAsInt();
-        }
+        Duration limit = connection().waitingLimit();
+        return repeat((signals, elapsed) -> lead(hasLed || limit == null ? null : limit.minus(elapsed), signals));
     }
 
     /**
      * Runs one candidacy in its own session. Returns the exit code, or empty if the command must rejoin the election.
      */
-    private OptionalInt lead(SignalRelay signals) throws InterruptedException {
+    private OptionalInt lead(@Nullable Duration limit, SignalRelay signals) throws InterruptedException {
         try (GroveClient client = connect()) {
             LeaderElection election = new LeaderElection(client, path(), name().getBytes(UTF_8)).withNaming(naming());
-            Optional<Leadership> elected =
-                    await(election.campaign(), hasLed ? null : connection().waitingLimit(), signals);
+            Optional<Leadership> elected = await(client, election.campaign(), limit, signals);
             if (elected.isEmpty()) {
                 return OptionalInt.of(notHeld(signals, "another candidate is the leader"));
             }

@@ -3,7 +3,8 @@ package io.grove.cli.lock;
 import io.grove.Grove;
 import io.grove.cli.ConnectedCommand;
 import io.grove.cli.ConnectionOptions;
-import io.grove.cli.GroveCli;
+import io.grove.cli.ConnectionWarnings;
+import io.grove.cli.MayBeEmpty;
 import io.grove.cli.program.CannotStartException;
 import io.grove.cli.program.Job;
 import io.grove.cli.program.LeaseGuard;
@@ -48,6 +49,7 @@ abstract class HoldingCommand extends ConnectedCommand {
     private String path = "";
 
     @Parameters(index = "1..*", arity = "1..*", paramLabel = "COMMAND", description = "The program and its arguments.")
+    @MayBeEmpty
     private List<String> words = List.of();
 
     @Option(
@@ -75,6 +77,9 @@ abstract class HoldingCommand extends ConnectedCommand {
             description = "Names the znode as this library does, so that its clients wait for it. Default: grove")
     private Naming naming = Naming.GROVE;
 
+    /** The client of the current attempt; null while the command needs no connection. */
+    private volatile @Nullable GroveClient current;
+
     /**
      * The lock or leadership that the session holds.
      * @param fencingToken increases with every holder
@@ -84,6 +89,34 @@ abstract class HoldingCommand extends ConnectedCommand {
 
     /** The environment variable that passes the lock's or election's path to the program. */
     abstract String pathVariable();
+
+    /** Repeats the attempt, each in a new session, until it returns an exit code. */
+    final int repeat(Attempt attempt) throws InterruptedException {
+        if (!path.startsWith("/")) {
+            throw wrongUsage("the path '" + path + "' does not start with '/'");
+        }
+        if (words.get(0).isEmpty()) {
+            throw wrongUsage("COMMAND is empty, but needs a value; is a shell variable unset?");
+        }
+        connection().requireReachable();
+        long begin = System.nanoTime();
+        ConnectionWarnings warnings = ConnectionWarnings.start(
+                () -> Optional.ofNullable(current).flatMap(GroveClient::connectionProblem), output()::warning);
+        try (SignalRelay signals = new SignalRelay()) {
+            OptionalInt code;
+            do {
+                code = attempt.run(signals, Duration.ofNanos(System.nanoTime() - begin));
+            } while (code.isEmpty());
+            return code.getAsInt();
+        } finally {
+            warnings.stop();
+        }
+    }
+
+    /** One attempt to run the program. It returns the exit code, or empty if it must be repeated. */
+    interface Attempt {
+        OptionalInt run(SignalRelay signals, Duration elapsed) throws InterruptedException;
+    }
 
     final String path() {
         return path;
@@ -118,7 +151,10 @@ abstract class HoldingCommand extends ConnectedCommand {
         }
         checkGrace(sessionTimeout, "the session timeout");
         ClientConfig config = connection().clientConfig();
-        return Grove.connect(config.withSessionTimeout(sessionTimeout).withClientName("grove " + name()));
+        GroveClient client =
+                Grove.connect(config.withSessionTimeout(sessionTimeout).withClientName("grove " + name()));
+        current = client;
+        return client;
     }
 
     /**
@@ -133,19 +169,20 @@ abstract class HoldingCommand extends ConnectedCommand {
         }
     }
 
-    /** Waits for the outcome. Returns empty if a signal or the timeout cancelled the wait. */
-    final <T> Optional<T> await(CompletableFuture<T> outcome, @Nullable Duration limit, SignalRelay signals) {
+    /**
+     * Waits for the outcome. Returns empty after a signal, or if the ensemble says after the limit that another client
+     * is ahead in the queue. Without such an answer, throws the connection's error.
+     */
+    final <T> Optional<T> await(
+            GroveClient client, CompletableFuture<T> outcome, @Nullable Duration limit, SignalRelay signals) {
         var unused = signals.stopped().thenRun(() -> outcome.cancel(false));
-        if (limit == null) {
-            long timeoutMs = connection().timeout().toMillis();
-            DaemonThreads.runAfter(timeoutMs, TimeUnit.MILLISECONDS, "grove-survey", () -> explainWait(outcome));
-        } else {
-            DaemonThreads.runAfter(limit.toMillis(), TimeUnit.MILLISECONDS, "grove-wait", () -> outcome.cancel(false));
+        if (limit != null) {
+            DaemonThreads.runAfter(
+                    limit.toMillis(),
+                    TimeUnit.MILLISECONDS,
+                    "grove-wait",
+                    () -> WaitLimit.reached(client, path, outcome));
         }
-        return joined(outcome);
-    }
-
-    private static <T> Optional<T> joined(CompletableFuture<T> outcome) {
         try {
             return Optional.of(outcome.join());
         } catch (CancellationException e) {
@@ -155,36 +192,9 @@ abstract class HoldingCommand extends ConnectedCommand {
         }
     }
 
-    private void explainWait(CompletableFuture<?> outcome) {
-        if (!outcome.isDone()) {
-            confirmedOutage()
-                    .filter(outage -> !outcome.isDone())
-                    .ifPresent(outage -> output().remark("waiting: " + outage));
-        }
-    }
-
-    /**
-     * The exit code when a wait ends without a result: another client may be the holder, or the ensemble may be
-     * unavailable.
-     */
+    /** The exit code when a wait ends without the lock or leadership. */
     final int notHeld(SignalRelay signals, String why) {
-        if (signals.stopped().isDone()) {
-            return signals.exitCode();
-        }
-        // Queries the members on another thread: with an unresponsive member that takes the whole timeout, and a signal
-        // must not wait for it.
-        CompletableFuture<Optional<String>> survey =
-                CompletableFuture.supplyAsync(this::confirmedOutage, DaemonThreads.named("grove-survey"));
-        var unused = signals.stopped().thenRun(() -> survey.cancel(false));
-        Optional<String> outage = joined(survey).flatMap(found -> found);
-        if (survey.isCancelled()) {
-            return signals.exitCode();
-        }
-        if (outage.isPresent()) {
-            output().failure("NO_LEADER", outage.get(), Optional.of(path));
-            return GroveCli.NO_CONNECTION;
-        }
-        return taken(why);
+        return signals.stopped().isDone() ? signals.exitCode() : taken(why);
     }
 
     final int taken(String why) {
@@ -202,6 +212,7 @@ abstract class HoldingCommand extends ConnectedCommand {
                 .completeOnTimeout(true, sessionTimeout.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
         if (isMissed) {
+            current = null;
             client.close();
             runs.join();
         }

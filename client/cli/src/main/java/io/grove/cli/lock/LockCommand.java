@@ -63,19 +63,8 @@ public final class LockCommand extends HoldingCommand {
             throw wrongUsage("--once-within cannot be combined with --shared or --slots");
         }
         isTry |= onceWithin != null;
-        connection().requireReachable();
-        Duration limit = connection().waitingLimit();
-        if (isTry && limit == null) {
-            limit = connection().timeout();
-        }
-        long begin = System.nanoTime();
-        try (SignalRelay signals = new SignalRelay()) {
-            OptionalInt code;
-            do {
-                code = hold(limit == null ? null : limit.minusNanos(System.nanoTime() - begin), signals);
-            } while (code.isEmpty());
-            return code.getAsInt();
-        }
+        Duration limit = isTry ? null : connection().waitingLimit();
+        return repeat((signals, elapsed) -> hold(limit == null ? null : limit.minus(elapsed), signals));
     }
 
     /**
@@ -85,16 +74,11 @@ public final class LockCommand extends HoldingCommand {
     private OptionalInt hold(@Nullable Duration limit, SignalRelay signals) throws InterruptedException {
         try (GroveClient client = connect()) {
             Optional<Held> held;
-            boolean hasResult = false;
             try {
                 DistributedLock lock = lock(client).withName(name());
-                if (isTry) {
-                    Optional<Optional<Held>> result = await(lock.tryAcquireAsync(), limit, signals);
-                    hasResult = result.isPresent();
-                    held = result.flatMap(outcome -> outcome);
-                } else {
-                    held = await(lock.acquireAsync(), limit, signals);
-                }
+                held = isTry
+                        ? await(client, lock.tryAcquireAsync(), limit, signals).flatMap(outcome -> outcome)
+                        : await(client, lock.acquireAsync(), limit, signals);
             } catch (GroveException e) {
                 if (e.reason() == Reason.SESSION_EXPIRED) {
                     return OptionalInt.empty();
@@ -105,8 +89,7 @@ public final class LockCommand extends HoldingCommand {
                 throw e;
             }
             if (held.isEmpty()) {
-                String why = "the lock is held by another client";
-                return OptionalInt.of(hasResult ? taken(why) : notHeld(signals, why));
+                return OptionalInt.of(notHeld(signals, "the lock is held by another client"));
             }
             if (yieldsWhileSuspended(client)) {
                 return OptionalInt.empty();

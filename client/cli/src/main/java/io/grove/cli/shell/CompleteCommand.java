@@ -2,6 +2,7 @@ package io.grove.cli.shell;
 
 import io.grove.cli.BaseCommand;
 import io.grove.cli.ClientSource;
+import io.grove.cli.MayBeEmpty;
 import io.grove.cli.shell.Completion.Candidate;
 import io.grove.cli.shell.CompletionCommand.Shell;
 import java.io.PrintWriter;
@@ -25,6 +26,7 @@ final class CompleteCommand extends BaseCommand {
      * words.
      */
     @Parameters(index = "1..*")
+    @MayBeEmpty
     private List<String> words = new ArrayList<>();
 
     @Override

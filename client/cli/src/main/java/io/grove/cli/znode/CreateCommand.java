@@ -1,6 +1,7 @@
 package io.grove.cli.znode;
 
 import io.grove.cli.ConnectionOptions;
+import io.grove.cli.ConnectionWarnings;
 import io.grove.cli.JsonLine;
 import io.grove.cli.StopSignal;
 import io.grove.cli.policy.Texts;
@@ -80,7 +81,7 @@ public final class CreateCommand extends ClientCommand {
                 .put("zxid", created.zxid());
         output().result(fields, created.path(), created.path());
         if (isEphemeral && !source().isSessionShared()) {
-            hold(ended);
+            hold(client, ended);
         }
         return 0;
     }
@@ -114,15 +115,17 @@ public final class CreateCommand extends ClientCommand {
     }
 
     /** Keeps the session until the command is stopped. */
-    private void hold(CompletableFuture<SessionEvent> ended) {
+    private void hold(GroveClient client, CompletableFuture<SessionEvent> ended) {
         output().remark("holding the session; Ctrl-C ends it");
         StopSignal signal = source().takeStopSignal();
+        ConnectionWarnings warnings = ConnectionWarnings.start(client::connectionProblem, output()::warning);
         try {
             if (CompletableFuture.anyOf(signal.stopped(), ended).join() != null) {
                 throw new GroveException(
                         Reason.SESSION_EXPIRED, "the session has ended, and its znode is deleted or soon will be");
             }
         } finally {
+            warnings.stop();
             source().giveBack(signal);
         }
     }

@@ -6,12 +6,11 @@ import io.grove.client.ClientConfig;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
-import io.grove.client.SessionEvent;
-import io.grove.client.SessionListener;
 import io.grove.client.WatchEvent;
 import io.grove.client.WatchListener;
 import io.grove.client.WatchMode;
 import io.grove.client.WatchOptions;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -43,8 +42,7 @@ final class LastingWatch implements AutoCloseable {
     private final Target target;
     private final WatchListener listener;
     private final Consumer<String> remarks;
-    private final SessionListener sessionRemarks = this::remark;
-    private GroveClient client;
+    private volatile GroveClient client;
     private Part part;
 
     /** What is watched. */
@@ -76,7 +74,6 @@ final class LastingWatch implements AutoCloseable {
      * registers it instead.
      */
     void begin() throws InterruptedException {
-        first.addSessionListener(sessionRemarks);
         boolean isResumed = target.options().fromZxid().isPresent();
         try {
             first.blocking()
@@ -124,7 +121,6 @@ final class LastingWatch implements AutoCloseable {
         Position last = part.position();
         close();
         client = Grove.connect(config);
-        client.addSessionListener(sessionRemarks);
         part = new Part(last);
         try {
             CompletableFuture<Long> newest = client.patient().sync();
@@ -148,15 +144,13 @@ final class LastingWatch implements AutoCloseable {
         }
     }
 
-    private void remark(SessionEvent event) {
-        if (event == SessionEvent.SUSPENDED || event == SessionEvent.RECONNECTED) {
-            remarks.accept(event == SessionEvent.SUSPENDED ? "connection lost, reconnecting" : "reconnected");
-        }
+    /** Why the watch has no connection; empty while it has one. Any thread may call this method. */
+    Optional<String> connectionProblem() {
+        return client.connectionProblem();
     }
 
     @Override
     public void close() {
-        client.removeSessionListener(sessionRemarks);
         if (client == first) {
             var unused = first.removeWatches(target.path(), part);
         } else {

@@ -2,6 +2,7 @@ package io.grove.cli.znode;
 
 import io.grove.cli.JsonLine;
 import io.grove.cli.Listing;
+import io.grove.cli.MayBeEmpty;
 import io.grove.cli.Output;
 import io.grove.client.Children;
 import io.grove.client.GroveReader;
@@ -32,9 +33,11 @@ public final class LsCommand extends ReaderCommand {
     private boolean isReverse;
 
     @Option(names = "--after", paramLabel = "NAME", description = "Only names that sort after this one.")
+    @MayBeEmpty
     private String after = "";
 
     @Option(names = "--before", paramLabel = "NAME", description = "Only names that sort before this one.")
+    @MayBeEmpty
     private String before = "";
 
     @Override

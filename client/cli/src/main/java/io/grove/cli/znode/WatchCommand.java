@@ -1,6 +1,8 @@
 package io.grove.cli.znode;
 
+import io.grove.cli.ConnectionWarnings;
 import io.grove.cli.JsonLine;
+import io.grove.cli.MayBeEmpty;
 import io.grove.cli.Output;
 import io.grove.cli.StopSignal;
 import io.grove.cli.program.Program;
@@ -71,6 +73,7 @@ public final class WatchCommand extends ClientCommand {
     private long count = Long.MAX_VALUE;
 
     @Parameters(index = "1..*", paramLabel = "ARGUMENT", description = "With --exec: its arguments, after --.")
+    @MayBeEmpty
     private List<String> arguments = List.of();
 
     @Mixin
@@ -101,7 +104,7 @@ public final class WatchCommand extends ClientCommand {
             CompletableFuture<?> end = CompletableFuture.anyOf(signal.stopped(), printer.done);
             endWithOutput(printer.done);
             warnOfUnreadable(client, end::isDone);
-            watch.keep(end);
+            keep(watch, end);
         } catch (CompletionException e) {
             throw e.getCause() instanceof GroveException cause ? cause.rethrown() : e;
         } finally {
@@ -118,6 +121,16 @@ public final class WatchCommand extends ClientCommand {
     LastingWatch watch(GroveClient client, Target target, WatchListener listener) {
         ClientConfig renewal = source().isSessionShared() ? null : connection().clientConfig();
         return new LastingWatch(client, renewal, target, listener, output()::remark);
+    }
+
+    /** Keeps the watch alive until this future completes, and warns while it has no connection. */
+    void keep(LastingWatch watch, CompletableFuture<?> end) {
+        ConnectionWarnings warnings = ConnectionWarnings.start(watch::connectionProblem, output()::warning);
+        try {
+            watch.keep(end);
+        } finally {
+            warnings.stop();
+        }
     }
 
     /** Completes this future when the output can't be written, even if no further event comes. */

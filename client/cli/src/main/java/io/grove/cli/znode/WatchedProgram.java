@@ -131,7 +131,7 @@ final class WatchedProgram {
                 command.output().remark("running " + name + " at events of " + path + "; Ctrl-C ends it");
                 command.warnOfUnreadable(client, () -> runner.done().isDone());
             }
-            watch.keep(runner.done());
+            command.keep(watch, runner.done());
             return exitCode.get();
         } catch (CompletionException e) {
             return failed(command.output(), e.getCause());

@@ -1,5 +1,6 @@
 package io.grove.cli.znode;
 
+import io.grove.cli.MayBeEmpty;
 import io.grove.cli.Output;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ final class WriteArguments {
     private String path = "";
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "DATA", description = "The data, as text.")
+    @MayBeEmpty
     private @Nullable String text;
 
     @Option(names = "--file", paramLabel = "FILE", description = "Reads the data from FILE; - means standard input.")

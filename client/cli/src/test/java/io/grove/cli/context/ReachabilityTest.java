@@ -48,7 +48,7 @@ class ReachabilityTest {
                         List.of(rejecting, new MemberAddress("no.such.invalid", 1)), Duration.ZERO))
                 .isInstanceOf(ConnectionRefused.class)
                 .hasMessageContaining("connection refused: " + rejecting)
-                .hasMessageContaining("the host of no.such.invalid:1 is not known");
+                .hasMessageContaining("the host name of no.such.invalid:1 cannot be resolved");
     }
 
     @Test

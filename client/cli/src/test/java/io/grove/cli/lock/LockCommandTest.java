@@ -116,17 +116,42 @@ class LockCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"lock", "elect"})
-    void aSlowStatusIsNoOutage(String command) throws Exception {
-        AutoCloseable holder = command.equals("lock")
-                ? new DistributedLock(other, "/taken").acquire(SOON)
-                : new LeaderElection(other, "/taken", new byte[0]).campaign().get();
-        try (holder) {
-            members.delayClusterCalls(Duration.ofSeconds(2));
+    void onlyTheEnsembleDecidesWhetherALockIsTakenAtTheTimeLimit(String command) throws Exception {
+        assertThat(run(command, "/lock", "--wait=1ms", "--", "true"))
+                .as("%s", errors)
+                .isZero();
 
-            assertThat(run(command, "/taken", "--wait=100ms", "--timeout=1m", "--", "true"))
+        AutoCloseable holder = command.equals("lock")
+                ? new DistributedLock(other, "/lock").acquire(SOON)
+                : new LeaderElection(other, "/lock", new byte[0]).campaign().get();
+        try (holder) {
+            assertThat(run(command, "/lock", "--wait=1ms", "--", "true"))
                     .as("%s", errors)
                     .isEqualTo(76);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lock", "elect"})
+    void aMemberThatReportsItsStatusButGrantsNothingIsNoHolder(String command) {
+        ensemble.hold();
+
+        assertThat(run(command, "/lock", "--wait=1ms", "--timeout=300ms", "--", "true"))
+                .as("%s", errors)
+                .isEqualTo(3);
+        assertThat(errors.toString()).contains(members.addresses());
+        ensemble.release();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lock", "elect"})
+    void anEmptyPathOrProgramIsAUsageErrorButAnEmptyArgumentOfTheProgramIsNot(String command) {
+        assertThat(run(command, "", "--", "true")).isEqualTo(2);
+        assertThat(run(command, "jobs/night", "--", "true")).isEqualTo(2);
+        assertThat(run(command, "/lock", "--", "")).isEqualTo(2);
+        assertThat(ensemble.appliedWrites()).isEmpty();
+
+        assertThat(run(command, "/lock", "--", "test", "-z", "")).isZero();
     }
 
     @Test

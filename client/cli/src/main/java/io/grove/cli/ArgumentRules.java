@@ -1,0 +1,30 @@
+package io.grove.cli;
+
+import java.lang.reflect.Field;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+
+/** The rules for arguments that all client commands share. They are checked before a command runs. */
+final class ArgumentRules {
+    private ArgumentRules() {}
+
+    static void check(BaseCommand command, ParseResult parsed) {
+        for (ArgSpec argument : parsed.matchedArgs()) {
+            String name = argument instanceof OptionSpec option ? option.longestName() : argument.paramLabel();
+            if (argument.originalStringValues().contains("") && !mayBeEmpty(argument)) {
+                throw command.wrongUsage(name + " is empty, but needs a value; is a shell variable unset?");
+            }
+            boolean addsDetail = argument.type() == boolean.class && (name.equals("--data") || name.equals("--stat"));
+            if (addsDetail
+                    && command instanceof ConnectedCommand connected
+                    && connected.output().format() == OutputFormat.VALUE) {
+                throw command.wrongUsage(name + " cannot be combined with '--output value'");
+            }
+        }
+    }
+
+    private static boolean mayBeEmpty(ArgSpec argument) {
+        return argument.userObject() instanceof Field field && field.isAnnotationPresent(MayBeEmpty.class);
+    }
+}
