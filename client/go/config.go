@@ -48,7 +48,7 @@ type Config struct {
 	// nil means connections without TLS.
 	TLS func() (*tls.Config, error)
 	// Logger receives the client's background events, such as moving to another member, and warnings while the client
-	// cannot connect. nil means nothing is logged.
+	// cannot connect. With nil, only those warnings are logged, to [slog.Default].
 	Logger *slog.Logger
 	// IgnoreMemberList makes the client connect only to Servers, for members that must be reached through a proxy.
 	IgnoreMemberList bool
@@ -120,9 +120,6 @@ func (c *Config) complete() ([]string, error) {
 	if !utf8.ValidString(c.Name) || !utf8.ValidString(c.Zone) {
 		return nil, failure(ErrBadArguments, "the name %q or the zone %q is not UTF-8", c.Name, c.Zone)
 	}
-	if c.Logger == nil {
-		c.Logger = slog.New(slog.DiscardHandler)
-	}
 	if c.TLS != nil {
 		if _, err := c.tlsConfig(); err != nil {
 			return nil, err
@@ -183,6 +180,16 @@ func (c *Config) tlsConfig() (*tls.Config, error) {
 	problem := failure(ErrTLS, "Config.TLS failed: %v", err)
 	problem.cause = err
 	return nil, problem
+}
+
+// events returns the logger for background events.
+func (c *Config) events() *slog.Logger {
+	return cmp.Or(c.Logger, slog.New(slog.DiscardHandler))
+}
+
+// outages returns the logger for warnings about the connection, which a waiting call cannot report.
+func (c *Config) outages() *slog.Logger {
+	return cmp.Or(c.Logger, slog.Default())
 }
 
 func (c *Config) open() *grovev1.Open {

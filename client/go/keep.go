@@ -195,7 +195,7 @@ func (c *Client) restore(in *incarnation, try attempt) {
 		if err == nil || in.ctx.Err() != nil {
 			return
 		}
-		c.session.config.Logger.Warn("grove: kept znode not created yet", "path", try.path, "reason", err)
+		c.session.config.events().Warn("grove: kept znode not created yet", "path", try.path, "reason", err)
 		isTaken := errors.Is(err, ErrNodeExists) && try.pending != previous
 		if !isTaken || c.whileTaken(in.ctx, try.path) != nil {
 			pause(in.ctx, retryDelay)

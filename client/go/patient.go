@@ -94,7 +94,7 @@ func (c *Client) remove(in *incarnation, own Node) <-chan struct{} {
 				mzxid = stat.GetMzxid()
 			} else {
 				signal(settled)
-				c.session.config.Logger.Warn("grove: znode not deleted yet", "path", path, "reason", err)
+				c.session.config.events().Warn("grove: znode not deleted yet", "path", path, "reason", err)
 				if !pause(in.ctx, retryDelay) {
 					return
 				}

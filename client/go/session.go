@@ -152,7 +152,7 @@ func (s *session) run(ctx context.Context) {
 	var background tasks
 	defer background.Wait()
 	defer s.cancel()
-	background.Go(func() { s.reportOutages(ctx, s.config.Logger, firstWarningDelay, warningInterval) })
+	background.Go(func() { s.reportOutages(ctx, s.config.outages(), firstWarningDelay, warningInterval) })
 	if s.config.Token != nil {
 		previousProblem := s.swapProblem(failure(ErrTimeout, "the token source has not answered yet"))
 		token, problem := s.fetchToken(ctx)
@@ -192,9 +192,9 @@ func (s *session) run(ctx context.Context) {
 				_ = s.nextSocket.Close()
 			}
 			if end.Is(ErrSessionExpired) {
-				s.config.Logger.Warn("grove: session expired", "reason", end)
+				s.config.events().Warn("grove: session expired", "reason", end)
 			} else if end.Is(ErrAuthFailed) && isSignaled(s.opened) {
-				s.config.Logger.Warn("grove: credential rejected, the client has ended", "reason", end)
+				s.config.events().Warn("grove: credential rejected, the client has ended", "reason", end)
 			}
 			return
 		}
@@ -209,11 +209,11 @@ func (s *session) run(ctx context.Context) {
 		}
 		s.mu.Unlock()
 		if end != nil {
-			s.config.Logger.Warn("grove: session expired, opening a new one", "reason", end)
+			s.config.events().Warn("grove: session expired, opening a new one", "reason", end)
 		} else if problem.Is(ErrTooLarge) {
-			s.config.Logger.Warn("grove: request failed", "reason", problem)
+			s.config.events().Warn("grove: request failed", "reason", problem)
 		} else {
-			s.config.Logger.Log(ctx, level, "grove: stream ended", "reason", problem)
+			s.config.events().Log(ctx, level, "grove: stream ended", "reason", problem)
 		}
 		if ms, err := strconv.Atoi(problem.Metadata["retry_after_ms"]); err == nil {
 			delay = max(delay, time.Duration(ms)*time.Millisecond)

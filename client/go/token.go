@@ -109,7 +109,7 @@ func (s *session) renewTokens(ctx context.Context, token string) {
 			case <-time.After(min(max(left/3, tokenDelayMin), tokenIntervalMax)):
 				failures = 0
 			case <-s.tokens.rejected:
-				s.config.Logger.Warn("grove: token rejected", "reason", s.lastProblem())
+				s.config.events().Warn("grove: token rejected", "reason", s.lastProblem())
 				left = 0
 			case <-ctx.Done():
 				return
@@ -125,7 +125,7 @@ func (s *session) renewTokens(ctx context.Context, token string) {
 		}
 		var problem *Error
 		if token, problem = s.fetchToken(ctx); problem != nil && ctx.Err() == nil {
-			s.config.Logger.Warn("grove: no new token", "reason", problem)
+			s.config.events().Warn("grove: no new token", "reason", problem)
 		}
 	}
 }
