@@ -15,12 +15,6 @@ final class ArgumentRules {
             if (argument.originalStringValues().contains("") && !mayBeEmpty(argument)) {
                 throw command.wrongUsage(name + " is empty, but needs a value; is a shell variable unset?");
             }
-            boolean addsDetail = argument.type() == boolean.class && (name.equals("--data") || name.equals("--stat"));
-            if (addsDetail
-                    && command instanceof ConnectedCommand connected
-                    && connected.output().format() == OutputFormat.VALUE) {
-                throw command.wrongUsage(name + " cannot be combined with '--output value'");
-            }
         }
     }
 

@@ -117,9 +117,7 @@ class OutputTest {
         assertThat(out.toString()).isEqualToIgnoringNewLines("1");
         assertThat(run("ls", "/", "--output=YAML")).isZero();
         assertThat(out.toString()).isEqualTo("---\nname: \"a\"\npath: \"/a\"\n");
-        assertThat(run("ls", "/", "-l", "-o", "value")).isEqualTo(2);
-        assertThat(run("scan", "/", "--data", "-o", "value")).isEqualTo(2);
-        assertThat(run("ls", "/", "-o", "value")).isZero();
+        assertThat(run("ls", "/", "-l", "-o", "value")).isZero();
         assertThat(out.toString()).isEqualToIgnoringNewLines("a");
         assertThat(run("get", "/none", "-o", "yaml")).isEqualTo(1);
         assertThat(err.toString()).startsWith("---\nerror: \"NO_NODE\"\n");

@@ -45,7 +45,7 @@ public final class ElectCommand extends HoldingCommand {
      * Runs one candidacy in its own session. Returns the exit code, or empty if the command must rejoin the election.
      */
     private OptionalInt lead(@Nullable Duration limit, SignalRelay signals) throws InterruptedException {
-        try (GroveClient client = connect()) {
+        try (GroveClient client = connect(connection().timeout())) {
             LeaderElection election = new LeaderElection(client, path(), name().getBytes(UTF_8)).withNaming(naming());
             Optional<Leadership> elected = await(client, election.campaign(), limit, signals);
             if (elected.isEmpty()) {

@@ -139,7 +139,7 @@ abstract class HoldingCommand extends ConnectedCommand {
     }
 
     /** Creates a client with its own session, which retries until it reaches a member. */
-    final GroveClient connect() {
+    final GroveClient connect(Duration requestTimeout) {
         if (sessionTimeout.toMillis() < SESSION_TIMEOUT_MIN_MS) {
             throw wrongUsage("--session-timeout must be at least " + SESSION_TIMEOUT_MIN_MS + "ms");
         }
@@ -150,7 +150,7 @@ abstract class HoldingCommand extends ConnectedCommand {
             throw wrongUsage("--name must be one line of at most " + NAME_MAX + " characters, without tabs");
         }
         checkGrace(sessionTimeout, "the session timeout");
-        ClientConfig config = connection().clientConfig();
+        ClientConfig config = connection().clientConfig().withRequestTimeout(requestTimeout);
         GroveClient client =
                 Grove.connect(config.withSessionTimeout(sessionTimeout).withClientName("grove " + name()));
         current = client;

@@ -67,12 +67,19 @@ public final class LockCommand extends HoldingCommand {
         return repeat((signals, elapsed) -> hold(limit == null ? null : limit.minus(elapsed), signals));
     }
 
+    /** A single attempt does not wait for other clients, so {@code --wait} extends its wait for the ensemble. */
+    private Duration requestTimeout() {
+        Duration timeout = connection().timeout();
+        Duration wait = connection().waitingLimit();
+        return isTry && wait != null && wait.compareTo(timeout) > 0 ? wait : timeout;
+    }
+
     /**
      * One attempt to acquire the lock and run the program, in its own session. Empty if the attempt must be repeated,
      * because the session ended first.
      */
     private OptionalInt hold(@Nullable Duration limit, SignalRelay signals) throws InterruptedException {
-        try (GroveClient client = connect()) {
+        try (GroveClient client = connect(requestTimeout())) {
             Optional<Held> held;
             try {
                 DistributedLock lock = lock(client).withName(name());
