@@ -117,12 +117,18 @@ public final class TreeCache<T> implements AutoCloseable {
         return loaded.copy();
     }
 
-    /** The value of a znode, by its full path. Waits and fails like {@link #values()}. */
+    /**
+     * The value of a znode, by its full path. Waits and fails like {@link #values()}, and throws BAD_ARGUMENTS for a path
+     * outside the subtree.
+     */
     public Optional<T> get(String znode) {
         firstRead.require();
         Optional<T> value = tree.get(znode);
-        if (value.isEmpty()) {
-            RecipePaths.checked(znode);
+        if (value.isEmpty()
+                && !RecipePaths.checked(znode).equals(path)
+                && !znode.startsWith(RecipePaths.prefix(path))) {
+            throw new GroveException(
+                    GroveException.Reason.BAD_ARGUMENTS, "path '" + znode + "' is outside the cached subtree " + path);
         }
         return value;
     }

@@ -50,6 +50,15 @@ class RecipeArgumentsTest {
     }
 
     @Test
+    void aCacheKnowsNothingOutsideItsSubtree(GroveClient client) {
+        TreeCache<byte[]> cache = new TreeCache<>(new LastingClient(() -> client), "/app", data -> data);
+
+        assertThatThrownBy(() -> cache.get("/apple")).hasMessageContaining("outside the cached subtree /app");
+        assertThat(cache.get("/app")).isEmpty();
+        assertThat(cache.get("/app/a")).isEmpty();
+    }
+
+    @Test
     void aNameWithASlashIsRejected(GroveClient client) throws Exception {
         List<CompletableFuture<Void>> calls = List.of(
                 new GroupMembership(client, "/group").join("host/1", NO_DATA),
