@@ -12,7 +12,6 @@ import io.grove.client.GroveException;
 import io.grove.client.spring.GroveAutoConfiguration;
 import io.grove.client.spring.LeaderOnly;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -21,11 +20,15 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
+import net.javacrumbs.shedlock.core.ClockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.support.LockException;
@@ -118,11 +121,11 @@ final class StarterMistakes {
     private static Optional<String> check(Case one) throws InterruptedException {
         String error;
         try (ConfigurableApplicationContext application = start(one)) {
-            Instant deadline = Instant.now().plus(PROMPT);
-            error = errorOfCall(one, application);
-            if (Instant.now().isAfter(deadline)) {
-                return Optional.of(one + " took too long");
-            }
+            FutureTask<String> call = new FutureTask<>(() -> errorOfCall(one, application));
+            new Thread(call).start();
+            error = call.get(PROMPT.toSeconds(), TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            return Optional.of(one + " ended with: " + e);
         } catch (BeansException | IllegalStateException e) {
             error = reportedFailure(e).getMessage();
         }
@@ -192,7 +195,7 @@ final class StarterMistakes {
     }
 
     private static String errorOfShedLock(ConfigurableApplicationContext application) {
-        LockConfiguration job = new LockConfiguration(Instant.now(), "report", PROMPT, Duration.ZERO);
+        LockConfiguration job = new LockConfiguration(ClockProvider.now(), "report", PROMPT, Duration.ZERO);
         return application.getBean(LockProvider.class).lock(job).isPresent() ? null : "taken";
     }
 

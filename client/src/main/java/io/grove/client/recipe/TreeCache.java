@@ -118,8 +118,8 @@ public final class TreeCache<T> implements AutoCloseable {
     }
 
     /**
-     * The value of a znode, by its full path. Waits and fails like {@link #values()}, and throws BAD_ARGUMENTS for a path
-     * outside the subtree.
+     * The value of a znode, by its full path. Waits and fails like {@link #values()}, and throws BAD_ARGUMENTS for a
+     * path outside the subtree.
      */
     public Optional<T> get(String znode) {
         firstRead.require();

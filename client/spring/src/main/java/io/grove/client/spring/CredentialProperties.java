@@ -19,8 +19,6 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
  */
 @ConfigurationProperties("grove")
 record CredentialProperties(@Nullable String auth, @Nullable String authFile) {
-    private static final Logger LOG = LoggerFactory.getLogger(CredentialProperties.class);
-
     /** The credentials of both settings. Throws {@link SetupException} if one is invalid. */
     List<Credential> credentials() {
         List<Credential> all = new ArrayList<>();
@@ -28,8 +26,9 @@ record CredentialProperties(@Nullable String auth, @Nullable String authFile) {
             all.add(SetupException.check("grove.auth", () -> Credential.parse(auth.strip())));
         }
         if (authFile != null && !authFile.isBlank()) {
+            Logger log = LoggerFactory.getLogger(CredentialProperties.class);
             all.addAll(SetupException.check(
-                    "grove.auth-file", () -> CredentialLines.read(Path.of(authFile.strip()), LOG::warn)));
+                    "grove.auth-file", () -> CredentialLines.read(Path.of(authFile.strip()), log::warn)));
         }
         return List.copyOf(all);
     }

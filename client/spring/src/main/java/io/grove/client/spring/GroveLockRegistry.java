@@ -23,8 +23,8 @@ import org.springframework.integration.support.locks.ExpirableLockRegistry;
 /**
  * A Spring Integration lock registry whose locks exclude the threads of all instances. As usual in Spring Integration,
  * a lock belongs to a thread and is reentrant. {@code unlock} throws {@link ConcurrentModificationException} if the
- * session has ended meanwhile, because another instance may have held the lock. {@code tryLock} returns false only if the
- * lock is taken; it throws {@link GroveException} if the ensemble does not answer.
+ * session has ended meanwhile, because another instance may have held the lock. {@code tryLock} returns false only if
+ * the lock is taken; it throws {@link GroveException} if the ensemble does not answer.
  */
 public final class GroveLockRegistry implements ExpirableLockRegistry<Lock> {
     private final LastingClient client;
