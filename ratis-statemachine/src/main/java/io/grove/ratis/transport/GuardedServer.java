@@ -4,6 +4,7 @@ import io.grove.ratis.transport.connection.SpareLinks;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
@@ -257,11 +258,15 @@ final class GuardedServer
             throws IOException {
         RaftServer.Division division = division(request.getServerRequest());
         // A leader repeats this request, which must not end the candidacy that it has started.
-        BooleanSupplier isCandidate = () -> division.getInfo().isCandidate();
+        AtomicBoolean wasCandidate = new AtomicBoolean();
+        BooleanSupplier isRepeated = () -> {
+            wasCandidate.set(division.getInfo().isCandidate());
+            return wasCandidate.get();
+        };
         return terms.change(
                 division,
-                isCandidate,
-                () -> isCandidate.getAsBoolean()
+                isRepeated,
+                () -> wasCandidate.get()
                         ? StartLeaderElectionReplyProto.getDefaultInstance()
                         : server.startLeaderElection(request));
     }

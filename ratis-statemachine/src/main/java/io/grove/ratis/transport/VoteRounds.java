@@ -38,6 +38,9 @@ final class VoteRounds {
     private @Nullable Round current;
     private int doublings;
 
+    /** When the last pre-vote began; null once an election has followed it, or there is a leader. */
+    private @Nullable Timestamp preVoteBegun;
+
     /** Exchanges a request and its reply. An interrupt must end the wait. */
     interface Exchange {
         /** Runs the callback as soon as there is a connection to the voter. */
@@ -81,12 +84,6 @@ final class VoteRounds {
             this.members = members;
             this.begun = begun;
             this.ownVote = ownVote;
-        }
-
-        boolean isPreVoteOf(RequestVoteRequestProto election) {
-            return request.getPreVote()
-                    && !election.getPreVote()
-                    && election.getCandidateTerm() == request.getCandidateTerm() + 1;
         }
 
         /** Pre-votes are repeated in the same term, so only a second request to a voter shows a new round. */
@@ -180,7 +177,8 @@ final class VoteRounds {
             RequestVoteRequestProto request, RaftPeerId voter, RaftConfiguration members, Runnable syncOwnVote) {
         Round round = current;
         if (round == null || !round.includes(request, voter)) {
-            Timestamp begun = round != null && round.isPreVoteOf(request) ? round.begun : Timestamp.currentTime();
+            Timestamp begun = request.getPreVote() || preVoteBegun == null ? Timestamp.currentTime() : preVoteBegun;
+            preVoteBegun = request.getPreVote() ? begun : null;
             CompletableFuture<?> ownVote = request.getPreVote()
                     ? CompletableFuture.completedFuture(null)
                     : CompletableFuture.runAsync(syncOwnVote, SpareLinks::onNewThread);
@@ -292,6 +290,7 @@ final class VoteRounds {
     /** Records that there is a leader, so that the next elections start with the shortest wait again. */
     synchronized void leaderKnown() {
         doublings = 0;
+        preVoteBegun = null;
     }
 
     /**
