@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.grove.client.Child;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
+import io.grove.client.GroveException.Reason;
 import io.grove.client.SessionInfo;
 import io.grove.client.SessionState;
 import io.grove.client.Stat;
@@ -33,7 +34,6 @@ final class Candidacy {
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
     private static final int FAILURES_PER_LOG_LINE = 30;
 
-    private final LastingClient client;
     private final String path;
     private final ApplicationName name;
 
@@ -46,8 +46,10 @@ final class Candidacy {
     private final AtomicInteger failuresInARow = new AtomicInteger();
     private volatile @Nullable Leadership leadership;
 
+    /** The client of the last campaign; null if a test has replaced the {@link LastingClient} by a mock. */
+    private volatile @Nullable GroveClient current;
+
     Candidacy(LastingClient client, String path, ApplicationName name) {
-        this.client = client;
         this.path = path;
         this.name = name;
         Timers.unlessDone(waitIsOver, ANSWER_LIMIT, () -> waitIsOver.complete(null));
@@ -57,7 +59,8 @@ final class Candidacy {
     /** This instance's leadership, if that is certain. */
     Optional<Leadership> leadership() {
         // The answer arrives on the callback thread, so that thread cannot wait for it.
-        if (!waitIsOver.isDone() && !client.client().onCallbackThread()) {
+        GroveClient session = current;
+        if (session != null && !session.onCallbackThread()) {
             waitIsOver.join();
         }
         return Optional.ofNullable(leadership).filter(Leadership::isCertain);
@@ -68,8 +71,11 @@ final class Candidacy {
      * wrong credential: this instance would never lead. An ensemble that is unreachable may just be down.
      */
     void requireUsable() {
+        GroveClient session = current;
+        if (session == null) {
+            return;
+        }
         waitIsOver.join();
-        GroveClient session = client.client();
         boolean isClosed = session.state() == SessionState.CLOSED;
         String problem = session.connectionProblem().orElse("the member has not responded");
         if (isClosed) {
@@ -85,6 +91,7 @@ final class Candidacy {
     }
 
     private void campaign(GroveClient session) {
+        current = session;
         CompletableFuture<Leadership> campaign =
                 new LeaderElection(session, path, name.toString().getBytes(UTF_8)).campaign();
         var unused = campaign.whenComplete((won, failure) -> {
@@ -134,7 +141,7 @@ final class Candidacy {
 
     /** The client itself logs why a session has ended. */
     private void failed(GroveClient session, @Nullable Throwable failure) {
-        if (!isOpen(session)) {
+        if (!isOpen(session) || (failure instanceof GroveException known && known.reason() == Reason.CLOSED)) {
             return;
         }
         if (failuresInARow.getAndIncrement() % FAILURES_PER_LOG_LINE == 0) {

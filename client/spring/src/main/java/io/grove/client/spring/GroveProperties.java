@@ -124,7 +124,7 @@ public record GroveProperties(
 
     /** The path of a znode below the root, such as {@code /locks}. Throws {@link SetupException} for a wrong root. */
     String path(String relative) {
-        return SetupException.check("grove.root", () -> root.isEmpty() ? Root.NONE : new Root(root))
+        return SetupException.check("grove.root", () -> root.isEmpty() ? Root.NONE : new Root(Settings.resolved(root)))
                 .whole(relative);
     }
 

@@ -18,6 +18,9 @@ import java.lang.annotation.Target;
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface LeaderOnly {
-    /** The name of the election. Methods with the same election name have the same leader. */
+    /**
+     * The name of the election. Methods with the same election name have the same leader. Placeholders are not
+     * resolved; use {@code grove.root} to separate deployments.
+     */
     String value() default "leader";
 }

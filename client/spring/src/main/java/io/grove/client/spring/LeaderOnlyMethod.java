@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.scope.ScopedObject;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.InitializingBean;
@@ -36,6 +37,9 @@ record LeaderOnlyMethod(String bean, Class<?> type, Method method, String electi
 
     /** The methods of a bean, which may be a proxy. */
     static List<LeaderOnlyMethod> of(String name, Object bean) {
+        if (bean instanceof ScopedObject) {
+            return List.of(); // A scope's proxy only delegates to other beans, which get their own check.
+        }
         List<LeaderOnlyMethod> ofTarget = ofType(name, AopProxyUtils.ultimateTargetClass(bean));
         // A proxy such as a Spring Data repository has interfaces that its target does not implement.
         return ofTarget.isEmpty() && Proxy.isProxyClass(bean.getClass()) ? ofType(name, bean.getClass()) : ofTarget;
@@ -133,11 +137,20 @@ record LeaderOnlyMethod(String bean, Class<?> type, Method method, String electi
             Stream.ofNullable(definition.getInitMethodNames())
                     .flatMap(Arrays::stream)
                     .forEach(names);
-            Stream.ofNullable(definition.getDestroyMethodNames())
-                    .flatMap(Arrays::stream)
-                    .forEach(names);
+            destroyMethodNames(definition).forEach(names);
         }
         return names.build();
+    }
+
+    /** Unless a definition names its destruction methods, Spring looks for these. */
+    private List<String> destroyMethodNames(AbstractBeanDefinition definition) {
+        String[] named = definition.getDestroyMethodNames();
+        if (named == null) {
+            return AutoCloseable.class.isAssignableFrom(type) ? List.of("close") : List.of();
+        }
+        return List.of(named).contains(AbstractBeanDefinition.INFER_METHOD)
+                ? List.of("close", "shutdown")
+                : List.of(named);
     }
 
     /** The exception that stops the application. */

@@ -12,7 +12,10 @@ import java.util.function.Function;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.Advised;
+import org.springframework.aop.framework.AopConfigException;
 import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
@@ -28,6 +31,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 final class LeaderOnlyProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor
         implements SmartInitializingSingleton {
     private static final long serialVersionUID = 1;
+    private static final Logger LOG = LoggerFactory.getLogger(LeaderOnlyProcessor.class);
 
     /** Spring's test framework has this bean if a test replaces beans by mocks, which it does not post-process. */
     private static final String TEST_OVERRIDES =
@@ -46,19 +50,39 @@ final class LeaderOnlyProcessor extends AbstractBeanFactoryAwareAdvisingPostProc
                 new AnnotationMatchingPointcut(null, LeaderOnly.class, true), (MethodInterceptor) this::invoke);
         // Processors that register listeners and jobs run last, and must get the proxy instead of the bean.
         setOrder(LOWEST_PRECEDENCE - 1);
+        // A follower must not begin a transaction, or take ShedLock's lock, for which the leader would skip the job.
+        setBeforeExistingAdvisors(true);
+    }
+
+    /** Rejects an initialization method before it runs. */
+    @Override
+    public Object postProcessBeforeInitialization(Object bean, String name) {
+        LeaderOnlyMethod.of(name, bean).forEach(method -> require(method, method.obstacle(beans)));
+        return bean;
     }
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
         List<LeaderOnlyMethod> methods = LeaderOnlyMethod.of(name, bean);
-        methods.forEach(method -> require(method, method.obstacle(beans)));
-        Object proxy = super.postProcessAfterInitialization(bean, name);
+        if (methods.isEmpty()) {
+            return bean;
+        }
+        Object proxy;
+        try {
+            proxy = super.postProcessAfterInitialization(bean, name);
+        } catch (AopConfigException e) {
+            throw methods.get(0).unenforceable("Spring cannot create a proxy, for example of a final class");
+        }
         for (LeaderOnlyMethod method : methods) {
+            require(method, method.obstacle(beans));
             if (!(proxy instanceof Advised advised && advised.indexOf(Objects.requireNonNull(advisor)) >= 0)) {
                 throw method.unenforceable("the bean already has a proxy that accepts no further checks");
             }
             require(method, method.obstacleIn(proxy));
             guardedBeans.add(name);
+            if (method.election().contains("${")) {
+                LOG.warn("event=placeholder_not_resolved method={}: the election's name is taken literally", method);
+            }
             candidacy(method.election());
         }
         return proxy;

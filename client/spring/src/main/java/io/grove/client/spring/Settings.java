@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.springframework.boot.context.properties.bind.BindResult;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -36,6 +38,9 @@ final class Settings {
     private static final String PREFIX = "grove";
     private static final ConfigurationPropertyName GROVE = ConfigurationPropertyName.of(PREFIX);
     private static final ConfigurationPropertyName SERVERS = GROVE.append("servers");
+    private static final List<ConfigurationPropertyName> LISTS = List.of(SERVERS, GROVE.append("auth"));
+
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{.+}");
 
     /** Shorter names are too similar to other words, such as "zone" to "home", to allow two wrong letters. */
     private static final int LONG_NAME = 6;
@@ -51,14 +56,14 @@ final class Settings {
     /** Whether the application has explicitly turned the starter off. */
     boolean isOff() {
         return !binder.bind("grove.enabled", Boolean.class).orElse(true)
-                || binder.bind(SERVERS, Bindable.of(String.class))
-                        .map("false"::equalsIgnoreCase)
+                || values(SERVERS)
+                        .map(list -> String.join(",", list).equalsIgnoreCase("false"))
                         .orElse(false);
     }
 
     /** Whether the starter connects. */
     boolean isOn() {
-        return !isOff() && binder.bind(SERVERS, Bindable.listOf(String.class)).isBound();
+        return !isOff() && values(SERVERS).isBound();
     }
 
     /** The names of the settings that the application has, including those that the starter does not know. */
@@ -83,6 +88,17 @@ final class Settings {
                 }));
     }
 
+    /**
+     * Returns the value, or throws {@link IllegalArgumentException} if it still has a placeholder. Spring Boot leaves an
+     * undefined placeholder in place, and a path or a password would be valid with it.
+     */
+    static String resolved(String value) {
+        if (PLACEHOLDER.matcher(value).find()) {
+            throw new IllegalArgumentException("it has a placeholder ${...} whose property is not defined");
+        }
+        return value;
+    }
+
     private Optional<String> meant(ConfigurationPropertyName name) {
         String word = letters(name.toString());
         List<String> words = KNOWN.stream().map(Settings::letters).toList();
@@ -98,10 +114,14 @@ final class Settings {
 
     private boolean isSet(String setting) {
         ConfigurationPropertyName name = ConfigurationPropertyName.of(setting);
-        if (name.equals(SERVERS)) {
-            return binder.bind(name, Bindable.listOf(String.class)).isBound();
-        }
-        return binder.bind(name, Bindable.of(String.class)).isBound();
+        return LISTS.contains(name)
+                ? values(name).isBound()
+                : binder.bind(name, Bindable.of(String.class)).isBound();
+    }
+
+    /** The list from the source with the highest priority, whether that has it as text or as elements. */
+    private BindResult<List<String>> values(ConfigurationPropertyName name) {
+        return binder.bind(name, Bindable.listOf(String.class));
     }
 
     private Stream<ConfigurationPropertyName> unknown(boolean areVariables) {
@@ -116,7 +136,7 @@ final class Settings {
     }
 
     private static boolean isKnown(ConfigurationPropertyName name) {
-        return (SERVERS.isParentOf(name) && name.isNumericIndex(name.getNumberOfElements() - 1))
+        return (LISTS.contains(name.getParent()) && name.isNumericIndex(name.getNumberOfElements() - 1))
                 || KNOWN.stream().map(ConfigurationPropertyName::of).anyMatch(name::equals);
     }
 }

@@ -18,14 +18,18 @@ final class SetupCheck implements BeanPostProcessor, SmartInitializingSingleton 
     private static final Logger LOG = LoggerFactory.getLogger(SetupCheck.class);
 
     private final ConfigurableListableBeanFactory beans;
-    private final boolean lacksServers;
+    private final boolean isUnenforced;
+    private final boolean hasServers;
     private final List<String> present;
     private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
     /** Throws {@link SetupException} for a misspelled setting. */
     SetupCheck(ConfigurableListableBeanFactory beans, Settings settings) {
         this.beans = beans;
-        this.lacksServers = !settings.isOff() && !settings.isOn();
+        // The settings alone do not show this, because they may have changed since the conditions were evaluated.
+        this.isUnenforced =
+                !settings.isOff() && beans.getBeanNamesForType(LeaderOnlyProcessor.class, false, false).length == 0;
+        this.hasServers = settings.isOn();
         this.present = settings.present();
         if (!settings.isOff()) {
             settings.rejectMisspellings();
@@ -40,7 +44,7 @@ final class SetupCheck implements BeanPostProcessor, SmartInitializingSingleton 
     /** Runs before the bean's own initialization, which may already call the method. */
     @Override
     public Object postProcessBeforeInitialization(Object bean, String name) {
-        if (lacksServers) {
+        if (isUnenforced) {
             LeaderOnlyMethod.of(name, bean).forEach(this::report);
         }
         return bean;
@@ -48,12 +52,17 @@ final class SetupCheck implements BeanPostProcessor, SmartInitializingSingleton 
 
     @Override
     public void afterSingletonsInstantiated() {
-        if (lacksServers) {
+        if (isUnenforced) {
             LeaderOnlyMethod.ofAll(beans).forEach(this::report);
         }
     }
 
     private void report(LeaderOnlyMethod method) {
+        if (hasServers) {
+            throw method.unenforceable(
+                    "grove.servers was not set yet when Spring chose its configuration; set it earlier,"
+                            + " and with Spring AOT also during the build");
+        }
         String remedy = "set grove.servers, or set grove.enabled=false to run such methods on every instance";
         if (!present.isEmpty()) {
             throw method.unenforceable(

@@ -22,11 +22,15 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.aop.MethodBeforeAdvice;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Scope;
+import org.springframework.context.annotation.ScopedProxyMode;
 import org.springframework.core.PriorityOrdered;
 
 /** A method with the annotation runs on the leader from its first call, and never on another instance. */
@@ -112,6 +116,67 @@ class LeaderOnlyTest {
         assertThat(List.of(leader.runs(), follower.runs())).containsExactly(1, 0);
     }
 
+    static class Scoped {
+        @Bean
+        @Scope(value = "prototype", proxyMode = ScopedProxyMode.TARGET_CLASS)
+        Target job() {
+            return new Target();
+        }
+
+        static class Target {
+            @LeaderOnly
+            public void run(Runnable work) {
+                work.run();
+            }
+        }
+    }
+
+    @Test
+    void aScopedBeanIsChecked() {
+        AtomicInteger runs = new AtomicInteger();
+
+        start(Scoped.class).getBean(Scoped.Target.class).run(runs::incrementAndGet);
+        start(Scoped.class).getBean(Scoped.Target.class).run(runs::incrementAndGet);
+
+        assertThat(runs).hasValue(1);
+    }
+
+    /** The bean has other advice already, as for a transaction or for ShedLock's lock. */
+    static class OtherAdvice {
+        final AtomicInteger calls = new AtomicInteger();
+
+        @Bean
+        Job job() {
+            ProxyFactory proxy = new ProxyFactory(new Job());
+            proxy.setProxyTargetClass(true);
+            proxy.addAdvice((MethodBeforeAdvice) (method, arguments, target) -> calls.incrementAndGet());
+            return (Job) proxy.getProxy();
+        }
+    }
+
+    @Test
+    void aFollowerDoesNotReachOtherAdvice() {
+        letAnotherLead("other");
+        ConfigurableApplicationContext follower = start(OtherAdvice.class);
+        AtomicInteger calls = follower.getBean(OtherAdvice.class).calls;
+        int before = calls.get();
+
+        follower.getBean(Job.class).run();
+
+        assertThat(calls).hasValue(before);
+    }
+
+    static final class FinalClass {
+        @LeaderOnly
+        public void run() {}
+    }
+
+    static class Closing implements AutoCloseable {
+        @Override
+        @LeaderOnly
+        public void close() {}
+    }
+
     static class PrivateMethod {
         @LeaderOnly
         @SuppressWarnings("UnusedMethod") // Spring's scheduler calls private methods.
@@ -133,7 +198,9 @@ class LeaderOnlyTest {
     static class Initialization implements InitializingBean {
         @Override
         @LeaderOnly
-        public void afterPropertiesSet() {}
+        public void afterPropertiesSet() {
+            throw new AssertionError("it has run");
+        }
     }
 
     static class InitMethod {
@@ -178,6 +245,8 @@ class LeaderOnlyTest {
         "StaticMethod, true, private or static",
         "Result, true, must return void",
         "Initialization, true, initialization",
+        "Closing, true, destruction",
+        "FinalClass, true, final class",
         "InitMethod, true, initialization",
         "OutsideTheInterface, false, only the methods of its interfaces",
         "EarlyBean, true, before the post-processors",
@@ -194,6 +263,7 @@ class LeaderOnlyTest {
     @Test
     void aRootThatIsNoPathStopsTheApplication() {
         assertThatThrownBy(() -> start(Job.class, "grove.root=billing")).hasMessageContaining("grove.root is invalid");
+        assertThatThrownBy(() -> start(Job.class, "grove.root=/${undefined}")).hasMessageContaining("placeholder");
     }
 
     @Test

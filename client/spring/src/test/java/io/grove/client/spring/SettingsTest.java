@@ -10,6 +10,7 @@ import io.grove.client.Credential;
 import io.grove.client.recipe.LastingClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.assertj.core.api.AbstractStringAssert;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -17,8 +18,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MapPropertySource;
 
 /** Which settings turn the starter on, leave it off, or stop the application. No test here connects. */
 class SettingsTest {
@@ -73,6 +79,36 @@ class SettingsTest {
     })
     void anApplicationWithAJobAndIncompleteSettingsDoesNotStart(String setting, String message) {
         assertFailure(() -> applications.run(Job.class, setting)).contains(message);
+    }
+
+    @Test
+    void aListOverridesTheValueFalse() {
+        applications.variables.put("GROVE_SERVERS_0", "a:1");
+
+        assertThat(config("grove.servers=false").members()).hasToString("[a:1]");
+    }
+
+    @Test
+    void credentialsMayBeAList() {
+        ClientConfig config = config("grove.servers=a:1", "grove.auth[0]=digest:ann:a", "grove.auth[1]=digest:bob:b");
+
+        assertThat(config.identity().credentials())
+                .containsExactly(Credential.digest("ann", "a"), Credential.digest("bob", "b"));
+    }
+
+    @Import(Job.class)
+    static class LateServers {
+        @Bean
+        static BeanFactoryPostProcessor servers(ConfigurableEnvironment environment) {
+            return beans -> environment
+                    .getPropertySources()
+                    .addFirst(new MapPropertySource("late", Map.of("grove.servers", "a:1")));
+        }
+    }
+
+    @Test
+    void serversThatAreSetAfterTheConditionsStopTheApplication() {
+        assertFailure(() -> applications.run(LateServers.class)).contains("not set yet");
     }
 
     @Test
@@ -134,6 +170,7 @@ class SettingsTest {
         "grove.tls.ca[0]=ca.crt, did you mean grove.tls.ca?",
         "grove.session-timeout=10, grove.session-timeout is invalid",
         "grove.auth-file=no-such-file, no-such-file: there is no such file",
+        "grove.auth=digest:billing:${undefined}, placeholder",
         "grove.auth=billing:grove-secret-x, digest:NAME:SECRET"
     })
     void aWrongSettingStopsTheApplication(String setting, String message) {
