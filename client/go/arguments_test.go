@@ -75,7 +75,6 @@ func TestWrongArgumentsAreRejectedBeforeAnythingIsSent(t *testing.T) {
 		areRejected(t, "without '/'", map[string]error{
 			"Join": client.Group("/g").Join(ctx, "a/b", nil), "Leave": client.Group("/g").Leave(ctx, ""),
 		})
-		areRejected(t, "at least one type", map[string]error{"Only": errorOf(client.Watch(ctx, "/a", grove.Only()))})
 		areRejected(t, "option 0 is nil", map[string]error{
 			"Create": errorOf(client.Create(ctx, "/a", nil, nil)), "Delete": client.Delete(ctx, "/a", nil),
 			"Get": errorOf(client.Get(ctx, "/a", nil)), "Watch": errorOf(client.Watch(ctx, "/a", nil)),
@@ -92,6 +91,7 @@ func TestOptionsThatAgreeAndTrailingSlashesOfRecipesAreAccepted(t *testing.T) {
 	node := must(client.Keep(ctx, "/agree/a", nil, grove.Ephemeral, grove.Ephemeral, grove.ContainerParents))(t)
 	must(client.Set(ctx, node.Path, nil, grove.IfVersion(0), grove.IfMzxid(node.Stat.Mzxid)))(t)
 	must(client.Watch(ctx, node.Path, grove.Only(grove.NodeCreated), grove.Only(grove.NodeDeleted)))(t)
+	must(client.Watch(ctx, node.Path, grove.Only()))(t)
 	check(client.Group("/agree/").Join(ctx, "b", nil))
 	equal(t, len(must(client.Group("/agree/").Members(ctx))(t)), 2)
 	must(client.TryLock(ctx, "/agree/lock/"))(t).Release()
@@ -100,7 +100,7 @@ func TestOptionsThatAgreeAndTrailingSlashesOfRecipesAreAccepted(t *testing.T) {
 func TestACacheDoesNotReportZnodesOutsideItsSubtreeAsAbsent(t *testing.T) {
 	ctx := begin(t)
 	cache := must(open(ctx, t, ensemble.Servers).Cache(ctx, "/inside"))(t)
-	for _, path := range []string{"", "a", "/", "/insider"} {
+	for _, path := range []string{"", "a", "/", "/insider", "/inside/a/"} {
 		fails(t, errorOf(cache.Get(path)), grove.ErrBadArguments)
 	}
 	fails(t, errorOf(cache.Get("/inside")), grove.ErrNoNode)
@@ -121,8 +121,7 @@ func TestWrongSettingsAreRejectedWithoutQuotingSecrets(t *testing.T) {
 		{grove.Config{Servers: "grove-secret-hidden"}, "host:port"},
 		{grove.Config{Servers: servers, SessionTimeout: 10}, "SessionTimeout is 10ns"},
 		{grove.Config{Servers: servers, RequestTimeout: -1}, "RequestTimeout is -1ns"},
-		{grove.Config{Servers: servers, User: "app"}, "both or neither"},
-		{grove.Config{Servers: servers, Password: "hidden"}, "both or neither"},
+		{grove.Config{Servers: servers, Password: "hidden"}, "needs a User"},
 		{grove.Config{Servers: servers, User: "grove-secret-hidden", Password: "app"}, "only a name"},
 		{grove.Config{Servers: servers, User: "digest:app", Password: "hidden"}, "only a name"},
 		{grove.Config{Servers: servers, Token: grove.TokenFile("eyJa.hidden.b")}, "token file"},

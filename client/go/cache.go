@@ -79,8 +79,9 @@ func (c *Cache) Get(path string) (Node, error) {
 	}
 	node, exists := c.nodes[path]
 	if !exists {
-		if path != c.path && !strings.HasPrefix(path, strings.TrimSuffix(c.path, "/")+"/") {
-			return Node{}, rejectedPath(path, "path '%s' is outside the cache: it must start with %s", path, c.path)
+		isBelow := strings.HasPrefix(path, strings.TrimSuffix(c.path, "/")+"/") && !strings.HasSuffix(path, "/")
+		if path != c.path && !isBelow {
+			return Node{}, rejectedPath(path, "path '%s' is not a path in the cached subtree %s", path, c.path)
 		}
 		return Node{}, failure(ErrNoNode, "the cache has no znode %s", path)
 	}

@@ -41,7 +41,7 @@ type Config struct {
 	RequestTimeout time.Duration
 	// Name is a human-readable name of the client, at most 200 characters. Empty means "go".
 	Name string
-	// User and Password authenticate with the scheme digest; set both or neither. With a user's secret as Password,
+	// User and Password authenticate with the scheme digest, unless both are empty. With a user's secret as Password,
 	// they authenticate as that user.
 	User, Password string
 	// TLS returns the configuration for each new connection, so that renewed certificates take effect; see [TLSFiles].
@@ -162,8 +162,8 @@ func checkTimeout(name string, timeout time.Duration) error {
 
 // checkUser quotes neither field, because either may hold a password.
 func (c *Config) checkUser() error {
-	if (c.User == "") != (c.Password == "") {
-		return failure(ErrBadArguments, "only one of User and Password is set; set both or neither")
+	if c.User == "" && c.Password != "" {
+		return failure(ErrBadArguments, "Password is set, but needs a User")
 	}
 	if strings.Contains(c.User, ":") || strings.HasPrefix(c.User, secretPrefix) {
 		return failure(ErrBadArguments, "User must be only a name, without ':'; put the secret in Password")

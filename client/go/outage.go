@@ -10,9 +10,11 @@ import (
 )
 
 const (
-	firstWarningDelay = 3 * time.Second // Longer than a leader change, or than skipping an unresponsive member.
-	warningInterval   = 30 * time.Second
-	problemsMax       = 9 // The number of addresses that a message lists.
+	firstWarningDelay   = 3 * time.Second  // Longer than a leader change.
+	searchLimit         = 30 * time.Second // The first warning waits this long for all configured addresses to be tried.
+	searchCheckInterval = time.Second
+	warningInterval     = 30 * time.Second
+	problemsMax         = 9 // The number of addresses that a message lists.
 )
 
 // noteProblem records why the current address does not serve the session. The caller holds s.mu.
@@ -61,7 +63,10 @@ func (s *session) reportOutages(ctx context.Context, logger *slog.Logger, delay,
 	for hasWarned := false; ctx.Err() == nil; {
 		s.mu.Lock()
 		isConnected, isClosing, changed, text := s.states.isConnected(), s.isClosing, s.states.added, s.connectionText()
+		hasUntried := slices.ContainsFunc(s.members.configured.addresses, func(a *address) bool { return a.problem == "" })
 		s.mu.Unlock()
+		// One silent member can use up the delay, which is no outage while another address may still work.
+		isSearching := hasUntried && time.Since(since) < searchLimit
 		switch {
 		case isClosing:
 			return
@@ -72,12 +77,14 @@ func (s *session) reportOutages(ctx context.Context, logger *slog.Logger, delay,
 			since, hasWarned = time.Time{}, false
 		case since.IsZero():
 			since = time.Now()
-		case time.Since(since) >= delay && !time.Now().Before(quietUntil):
+		case time.Since(since) >= delay && !isSearching && !time.Now().Before(quietUntil):
 			logger.Warn("grove: cannot connect", "for", time.Since(since).Round(time.Second), "reason", text)
 			hasWarned, quietUntil = true, time.Now().Add(interval)
 		}
 		var due <-chan time.Time
-		if !isConnected {
+		if isSearching && !isConnected {
+			due = time.After(searchCheckInterval)
+		} else if !isConnected {
 			due = time.After(max(delay-time.Since(since), time.Until(quietUntil)))
 		}
 		select {

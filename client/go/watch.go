@@ -99,9 +99,6 @@ func FromZxid(zxid int64) WatchOption {
 func Only(types ...ChangeType) WatchOption {
 	types = slices.Clone(types)
 	return func(request *grovev1.AddWatchRequest) {
-		if request.Filter.Types == nil {
-			request.Filter.Types = []grovev1.EventType{} // Distinguishes Only without types from no such option.
-		}
 		for _, kind := range types {
 			request.Filter.Types = append(request.Filter.Types, grovev1.EventType(kind))
 		}
@@ -158,9 +155,6 @@ func checkWatchOptions(options []WatchOption) error {
 		if (depth != nil && *depth != all.Filter.GetDepth()) || (zxid != nil && *zxid != all.GetFromZxid()) {
 			return failure(ErrBadArguments, "option %d contradicts an earlier one; pass only one Depth and FromZxid", i)
 		}
-	}
-	if all.Filter.Types != nil && len(all.Filter.Types) == 0 {
-		return failure(ErrBadArguments, "Only needs at least one type of change")
 	}
 	return nil
 }

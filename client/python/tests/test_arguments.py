@@ -126,4 +126,5 @@ def test_unusual_but_correct_calls(grove_servers: str) -> None:
         client.lock("/free", timeout=-1).acquire().release()
         client.create(path="/a@b", data=bytearray(b"1"), acl=None)
         client.group("/g/").join(123)
+        grove.Client(grove_servers, user="app", password="")
         assert client.group("/g").members() == ["123"]

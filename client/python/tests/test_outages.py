@@ -63,6 +63,28 @@ async def test_an_answer_from_before_an_outage_does_not_count(
         line.mend()
 
 
+async def test_an_answer_from_before_an_unnoticed_outage_does_not_count(
+    grove_member: Member, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(_deadline, "ANSWER_GRACE", 0.1)
+    async with (
+        line_to(grove_member.servers) as line,
+        grove.Client(line.address, session_timeout=600, learn_members=False) as client,
+        client.lock("/unnoticed"),
+    ):
+        waiting = asyncio.create_task(client.lock("/unnoticed", timeout=5).acquire())
+        for _ in range(4):  # Round trips in which the contender learns that the lock is taken.
+            await client.exists("/")
+        line.drops_responses = True
+        clock = time.monotonic
+        monkeypatch.setattr(time, "monotonic", lambda: clock() + 5)
+        with pytest.raises(grove.RequestTimeoutError, match=line.address):
+            await waiting
+        line.drops_responses = False
+        line.cut()
+        line.mend()
+
+
 async def test_a_timed_watch_needs_a_connection(grove_member: Member, monkeypatch: pytest.MonkeyPatch) -> None:
     async with line_to(grove_member.servers) as line, grove.Client(grove_member.servers) as other:
         client = await asyncio.to_thread(grove.sync.Client(line.address, session_timeout=30, learn_members=False).open)

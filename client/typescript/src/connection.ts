@@ -103,6 +103,13 @@ export class Connection {
     return this.#isReady;
   }
 
+  /** A call fails with its signal's reason, which cannot name an outage. If that is a timeout, the log does. */
+  aborted(reason: unknown): void {
+    if (reason instanceof DOMException && reason.name === "TimeoutError") {
+      this.#outage.warnNow();
+    }
+  }
+
   /** Why a request has no response: each address that was tried, with its last problem. */
   get problem(): string {
     if (this.#isReady) {

@@ -39,6 +39,7 @@ export async function contend(
       }
     }
   } catch (failure) {
+    client.channel.connection.aborted(failure);
     void entry.leave();
     throw failure;
   }

@@ -43,6 +43,14 @@ export class Outage {
     this.#problems.set(address, text.slice(0, PROBLEM_LENGTH_MAX));
   }
 
+  /** Warns without the usual delay, if there is an outage. The rate limit still applies. */
+  warnNow(): void {
+    if (this.#problems.size > 0 && !this.#isStopped) {
+      this.#isDue = true;
+      this.#warn();
+    }
+  }
+
   /** The member at this address accepts requests. */
   connected(member: string): void {
     if (this.#hasWarned) {

@@ -75,7 +75,10 @@ function send(
       }
     };
     const pending = new Pending(operation, onResponse, abandon, session ? "session" : "client", traceOf(channel));
-    const forgetSignal = onAbort(signal, () => abandon(signal?.reason));
+    const forgetSignal = onAbort(signal, () => {
+      connection.aborted(signal?.reason);
+      abandon(signal?.reason);
+    });
     if (timeoutMs !== undefined) {
       timer = setTimeout(() => abandon(timeoutError(channel, pending.isWrite && pending.isNumbered)), timeoutMs);
     }

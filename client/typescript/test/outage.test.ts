@@ -43,6 +43,16 @@ void test("an outage is reported after 3 s, then every 30 s, and at its end", (t
   assert.deepEqual(advance(100), []);
 });
 
+void test("a call that times out during an outage brings the warning forward", (t) => {
+  const [outage, advance] = mocked(t, "a:1");
+  outage.warnNow();
+  assert.deepEqual(advance(0), []);
+  outage.failed("a:1", "connection refused");
+  outage.warnNow();
+  outage.warnNow();
+  assert.deepEqual([advance(0).length, advance(29).length], [1, 0]);
+});
+
 void test("a short outage and one unresponsive member are not reported", (t) => {
   const [outage, advance] = mocked(t, "a:1", "b:1");
   ["a:1", "b:1"].forEach((address) => outage.trying(address));

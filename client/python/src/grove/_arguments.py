@@ -7,7 +7,6 @@ import math
 import numbers
 import operator
 import re
-import uuid
 from typing import Any, TypeVar
 
 from grove import errors
@@ -42,9 +41,11 @@ def bad_path(value: str, problem: str) -> errors.GroveError:
     return errors.BadArgumentsError(f"path {shown!r} {problem}", "BAD_ARGUMENTS", {"path": shown})
 
 
-def child(parent: str, name: str) -> str:
-    """Return the path of a group member. A process id or a UUID can be its name."""
-    text = str(instance("the name", name, str | int | uuid.UUID, "a str"))
+def child(parent: str, name: object) -> str:
+    """Return the path of a group member. Its name can be anything with a text form, such as a process id."""
+    if isinstance(name, bytes | None):
+        raise wrong_type("the name", name, "a str")
+    text = str(name)
     if not text or "/" in text:
         raise errors.BadArgumentsError(f"a name in {parent or '/'} must not be empty or contain '/'", "BAD_ARGUMENTS")
     return f"{parent}/{text}"

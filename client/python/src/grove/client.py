@@ -32,6 +32,15 @@ from grove.recipes import Election, Group, Lock
 __all__ = ["Client", "Tls"]
 
 
+class _Omitted(str):
+    """Tells an omitted password from an empty one, which is valid."""
+
+    __slots__ = ()
+
+
+_NO_PASSWORD: str = _Omitted()
+
+
 @with_explained_options
 class Client(Calls):
     """A session with an ensemble, which provides all operations.
@@ -53,7 +62,7 @@ class Client(Calls):
         name: str = "python",
         tls: Tls | None = None,
         user: str | None = None,
-        password: str = "",
+        password: str = _NO_PASSWORD,
         learn_members: bool = True,
         token_file: str | Path | None = None,
         token: Callable[[], str | Awaitable[str]] | None = None,
@@ -211,11 +220,12 @@ class Client(Calls):
         return Cache(self, path)
 
 
-def _authorization(user: str | None, password: str) -> tuple[tuple[str, str], ...]:
+def _authorization(user: str | None, password: str | None) -> tuple[tuple[str, str], ...]:
     """Return the gRPC metadata for a digest credential."""
     _arguments.instance("user", user, str | None, "a str")
     _arguments.instance("password", password, str | None, "a str")
-    if bool(user) != bool(password):
+    has_password = password is not _NO_PASSWORD and password is not None
+    if (user and not has_password) or (password and not user):
         raise ValueError("user and password must be given together")
     if not user:
         return ()

@@ -107,7 +107,7 @@ class Lock:
         created = await client._apply(operation, lambda late: OwnZnode(client, late).abandon(), observer)
         own = OwnZnode(client, created, turn)
         try:
-            if not await self._wait_for_grant(own, deadline):
+            if not await self._wait_for_grant(client, own, deadline):
                 await with_retries(lambda: self._read_until_acquired(client, own, deadline))
             await client._opened().until_lease_valid()
         except BaseException:
@@ -115,13 +115,15 @@ class Lock:
             raise
         return own
 
-    async def _wait_for_grant(self, own: OwnZnode, deadline: Deadline) -> bool:
+    async def _wait_for_grant(self, client: Calls, own: OwnZnode, deadline: Deadline) -> bool:
         """Wait for the member's notification. Returns False if the contender has to read the queue instead."""
         if not own.turn:
             return False
-        while not own.turn.decided.is_set():  # The end of the stream also sets it, so this answer is current.
+        while not own.turn.decided.is_set():
             deadline.check()
             await deadline.wait(own.turn.decided.wait())
+            if not own.turn.decided.is_set():
+                await client.sync()  # A silent member sends no notification either. A missed one arrives before this.
         return own.turn.is_acquired and not own.turn.over.is_set()
 
     async def _read_until_acquired(self, client: Calls, own: OwnZnode, deadline: Deadline) -> None:

@@ -56,6 +56,7 @@
         <include>client/python/examples/*.py</include>
         <include>client/scenarios/*.json</include>
         <include>client/scenarios/faults/*.json</include>
+        <include>client/scenarios/mistakes/*.json</include>
         <include>client/scenarios/*.py</include>
         <include>client/typescript/example/*.ts</include>
         <include>deploy/*/README.md</include>

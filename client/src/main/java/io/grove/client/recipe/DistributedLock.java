@@ -147,9 +147,9 @@ public final class DistributedLock {
     }
 
     /**
-     * Waits for the lock for this time; returns empty if the ensemble says that it is still taken. If the ensemble has
-     * not answered by then, or the client is disconnected, waits up to 2 s more, and then throws REQUEST_TIMEOUT. A
-     * limit of zero or less takes the lock if it is free, and waits up to 10 s for the answer.
+     * Waits for the lock for this time; returns empty if the ensemble says that it is still taken. It asks once more
+     * when the time is over, and throws REQUEST_TIMEOUT if there is no answer within 2 s. A limit of zero or less takes
+     * the lock if it is free, and waits up to 10 s for the answer.
      *
      * <p>Also throws the exceptions of {@link #acquireAsync()}. Must not be called on the callback thread.
      */

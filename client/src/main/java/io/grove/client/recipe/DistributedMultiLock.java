@@ -53,7 +53,8 @@ public final class DistributedMultiLock {
     public CompletableFuture<Held> acquireAsync() {
         CompletableFuture<Committed> commit = client.patient()
                 .commit(paths.stream()
-                        .map(path -> Operation.create(path + "/" + claim.prefix(), claim.data(), QueueSlot.OPTIONS))
+                        .map(path -> Operation.create(
+                                RecipePaths.prefix(path) + claim.prefix(), claim.data(), QueueSlot.OPTIONS))
                         .toList());
         List<QueueSlot> contenders = new ArrayList<>();
         for (int i = 0; i < paths.size(); i++) {

@@ -70,11 +70,11 @@ final class Gate {
     }
 
     private String marks() {
-        return path + "/parties";
+        return RecipePaths.prefix(path) + "parties";
     }
 
     private String openPath() {
-        return path + "/open";
+        return RecipePaths.prefix(path) + "open";
     }
 
     /** Opens the gate, unless it was deleted since its parties were counted: it then stays closed for its next use. */

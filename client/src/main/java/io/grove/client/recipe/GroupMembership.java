@@ -53,7 +53,7 @@ public final class GroupMembership {
      */
     public CompletableFuture<Void> join(String name, byte[] data) {
         CompletableFuture<Void> joined = RecipePaths.ifName(
-                name, () -> new NamedEphemeral(client, path + "/" + name).create(data, created -> null));
+                name, () -> new NamedEphemeral(client, RecipePaths.prefix(path) + name).create(data, created -> null));
         var unused = joined.whenComplete((done, failure) -> {
             if (failure != null && !joined.isCancelled() && !Failures.isSessionOver(failure)) {
                 LOG.warn("event=group_not_joined path={} name={} reason=\"{}\"", path, name, failure.getMessage());
@@ -64,7 +64,7 @@ public final class GroupMembership {
 
     /** Leaves. Does nothing if there is no such member, or if the member belongs to another session. */
     public CompletableFuture<Void> leave(String name) {
-        return RecipePaths.ifName(name, () -> new NamedEphemeral(client, path + "/" + name).delete());
+        return RecipePaths.ifName(name, () -> new NamedEphemeral(client, RecipePaths.prefix(path) + name).delete());
     }
 
     /** The names of the current members, sorted. */

@@ -99,7 +99,7 @@ public final class LeaderElection {
     }
 
     private CompletableFuture<Optional<Znode>> read(GroveClient reader, String candidate) {
-        return reader.get(path + "/" + candidate, ReadOptions.session())
+        return reader.get(RecipePaths.prefix(path) + candidate, ReadOptions.session())
                 .thenApply(Optional::of)
                 .exceptionallyCompose(failure -> Failures.is(failure, Reason.NO_NODE)
                         ? leader(reader) // The leader has resigned between the two reads.

@@ -71,7 +71,7 @@ public final class Partitions implements AutoCloseable {
         this.member = member;
         this.count = count;
         this.listener = listener;
-        this.group = new GroupMembership(client, path + "/members");
+        this.group = new GroupMembership(client, RecipePaths.prefix(path) + "members");
         client.addSessionListener(sessionListener);
         this.joined = group.join(member, new byte[0]);
         this.watch = joined.thenCompose(done -> group.watch(this::assign));
@@ -139,7 +139,7 @@ public final class Partitions implements AutoCloseable {
         Share(int partition, Retries retries) {
             this.retries = retries;
             this.partition = partition;
-            this.lock = new DistributedLock(client, path + "/locks/" + partition).acquireAsync();
+            this.lock = new DistributedLock(client, RecipePaths.prefix(path) + "locks/" + partition).acquireAsync();
             var unused = lock.whenComplete((held, failure) -> {
                 if (failure == null) {
                     acquired(held);

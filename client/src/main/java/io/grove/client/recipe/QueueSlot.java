@@ -10,7 +10,6 @@ import io.grove.client.OperationResult.Created;
 import io.grove.client.ReadOptions;
 import io.grove.client.SessionEvent;
 import io.grove.client.SessionListener;
-import io.grove.client.SessionState;
 import io.grove.client.TurnWatch;
 import io.grove.client.WatchEvent;
 import io.grove.client.WatchListener;
@@ -68,7 +67,6 @@ final class QueueSlot {
     private final HoldingTime holding;
     private final AtomicReference<State> state = new AtomicReference<>(State.WAITING);
     private volatile Tracking tracking = Tracking.NONE;
-    private volatile boolean wasSuspended;
 
     // This and the following futures each complete at one step of the slot's progress; see their accessors.
     private final CompletableFuture<Created> created = new CompletableFuture<>();
@@ -83,7 +81,11 @@ final class QueueSlot {
 
     /** Joins the end of the queue, which is created if missing. */
     QueueSlot(GroveClient client, String queue, Claim claim, byte @Nullable [] data) {
-        this(client, queue, claim, (patient, options) -> patient.create(queue + "/" + claim.prefix(), data, options));
+        this(
+                client,
+                queue,
+                claim,
+                (patient, options) -> patient.create(RecipePaths.prefix(queue) + claim.prefix(), data, options));
     }
 
     /**
@@ -174,11 +176,11 @@ final class QueueSlot {
     }
 
     /**
-     * Completes when the ensemble has said that this slot has to wait for another contender. The queue may have moved
-     * during a suspension, so an earlier answer is then replaced by a new read.
+     * Completes when the ensemble has said that this slot has to wait for another contender. An earlier answer is
+     * replaced by a new read, because the connection may have failed since, even if the client has not noticed yet.
      */
     CompletableFuture<Void> behind() {
-        if (behind.isDone() && (wasSuspended || client.state() != SessionState.CONNECTED)) {
+        if (behind.isDone()) {
             behind = new CompletableFuture<>();
             check();
         }
@@ -324,7 +326,7 @@ final class QueueSlot {
     }
 
     private String name() {
-        return znode().substring(queue.length() + 1);
+        return znode().substring(RecipePaths.prefix(queue).length());
     }
 
     private CompletableFuture<?> watchOwn() {
@@ -382,8 +384,7 @@ final class QueueSlot {
         switch (event) {
             case EXPIRED -> sessionOver(new GroveException(Reason.SESSION_EXPIRED, Failures.whyUnanswered(client)));
             case CLOSED -> sessionOver(new GroveException(Reason.CLOSED, Failures.whyUnanswered(client)));
-            case SUSPENDED -> wasSuspended = true;
-            case CONNECTED, RECONNECTED -> {}
+            case CONNECTED, SUSPENDED, RECONNECTED -> {}
         }
     }
 

@@ -63,7 +63,7 @@ final class QueueWatch {
     /** Sets a watch that fires when the wait for this predecessor may be over. */
     CompletableFuture<?> follow(String before) {
         // A semaphore's contender watches the whole queue, because any other contender that leaves can free a permit.
-        return claim.note().isPermit() ? watchQueue() : watch(queue + "/" + before);
+        return claim.note().isPermit() ? watchQueue() : watch(RecipePaths.prefix(queue) + before);
     }
 
     /** Removes all watches. */

@@ -51,7 +51,7 @@ public final class WorkQueue {
     /** Adds a task; completes with the path of its znode when it is in the queue, exactly once. */
     public CompletableFuture<String> add(byte[] task) {
         return client.create(
-                        path + "/task-",
+                        RecipePaths.prefix(path) + "task-",
                         task,
                         CreateOptions.persistentSequential().withParents(CreateParents.PERSISTENT))
                 .thenApply(Created::path);
@@ -84,7 +84,7 @@ public final class WorkQueue {
                     children.children().forEach(child -> {
                         Stat stat = child.stat().orElseThrow();
                         if (stat.numChildren() == 0) {
-                            free.add(path + "/" + child.name());
+                            free.add(RecipePaths.prefix(path) + child.name());
                         }
                     });
                     return claimOne(free.iterator())

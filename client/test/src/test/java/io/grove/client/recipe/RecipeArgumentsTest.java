@@ -83,6 +83,19 @@ class RecipeArgumentsTest {
     }
 
     @Test
+    void aGroupAndALockWorkAtTheRoot(TestMember member) throws Exception {
+        GroveClient team = member.connect(config -> config.withRoot("/team"));
+        GroveClient job = member.connect(config -> config.withRoot("/job"));
+
+        new GroupMembership(team, "/").join("a", NO_DATA).join();
+
+        assertThat(new GroupMembership(team, "/").members().join()).containsExactly("a");
+        assertThat(new DistributedLock(job, "/").tryAcquire(Duration.ZERO)).isPresent();
+        assertThat(new DistributedLock(job, "/").tryAcquire(Duration.ofMillis(50)))
+                .isEmpty();
+    }
+
+    @Test
     void aConfigurationAndADirectoryWorkAtTheRoot(GroveClient other, TestMember member) throws Exception {
         other.blocking().create("/app", null);
         other.blocking().create("/app/limit", "7".getBytes(UTF_8));

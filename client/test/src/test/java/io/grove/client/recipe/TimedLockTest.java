@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
 import io.grove.client.SessionState;
+import io.grove.client.WatchMode;
 import io.grove.client.recipe.DistributedLock.Held;
 import io.grove.test.GroveTest;
 import io.grove.test.TestMember;
@@ -59,6 +60,24 @@ class TimedLockTest {
         member.reconnect(two);
         assertThat(waiter.whenFirst(token -> token)).succeedsWithin(SOON);
         assertThat(noLongerTaken).isNotDone();
+    }
+
+    @Test
+    void anEarlierAnswerIsReplacedAlthoughTheClientSeemsConnected(GroveClient one, GroveClient two) throws Exception {
+        new DistributedLock(one, "/lock").acquire(SOON);
+        QueueSlot waiter = new QueueSlot(two, "/lock", Claim.alone(Role.LOCK), new byte[0]);
+        assertThat(waiter.behind()).succeedsWithin(SOON);
+
+        // No response is delivered while a callback runs.
+        CompletableFuture<Boolean> wasAnsweredAtOnce = new CompletableFuture<>();
+        two.addWatch(
+                        "/signal",
+                        WatchMode.PERSISTENT,
+                        event -> wasAnsweredAtOnce.complete(waiter.behind().isDone()))
+                .join();
+        one.blocking().create("/signal", null);
+
+        assertThat(wasAnsweredAtOnce).succeedsWithin(SOON).isEqualTo(false);
     }
 
     private static CompletableFuture<Void> askWhileDisconnected(TestMember member, GroveClient client, QueueSlot slot) {
