@@ -66,9 +66,13 @@ final class Settings {
         return !isOff() && values(SERVERS).isBound();
     }
 
-    /** The names of the settings that the application has, including those that the starter does not know. */
+    /** The names of the settings that the application has, including unknown and misplaced ones. */
     List<String> present() {
-        return Stream.concat(KNOWN.stream().filter(this::isSet), unknown().stream())
+        // In YAML, one indentation too many puts the settings below "spring".
+        Stream<String> misplaced = Stream.of("spring.grove.servers")
+                .filter(name -> values(ConfigurationPropertyName.of(name)).isBound());
+        return Stream.of(KNOWN.stream().filter(this::isSet), unknown().stream(), misplaced)
+                .flatMap(names -> names)
                 .toList();
     }
 
@@ -89,8 +93,8 @@ final class Settings {
     }
 
     /**
-     * Returns the value, or throws {@link IllegalArgumentException} if it still has a placeholder. Spring Boot leaves an
-     * undefined placeholder in place, and a path or a password would be valid with it.
+     * Returns the value, or throws {@link IllegalArgumentException} if it still has a placeholder. Spring Boot leaves
+     * an undefined placeholder in place, and a path or a password would be valid with it.
      */
     static String resolved(String value) {
         if (PLACEHOLDER.matcher(value).find()) {

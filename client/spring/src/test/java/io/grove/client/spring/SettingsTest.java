@@ -73,6 +73,7 @@ class SettingsTest {
         "grove.server=a:1, did you mean grove.servers?",
         "grove.hosts=a:1, 'sets grove.hosts, but not grove.servers'",
         "grove.root=/billing, 'sets grove.root, but not grove.servers'",
+        "spring.grove.servers[0]=a:1, 'sets spring.grove.servers, but not grove.servers'",
         "grove.enabled=true, 'sets grove.enabled, but not grove.servers'",
         "grove.enabled=flase, flase",
         "grove.servers=, host:port"
