@@ -98,6 +98,15 @@ async def test_a_timed_watch_needs_a_connection(grove_member: Member, monkeypatc
         monkeypatch.setattr(_blocking_recipes, "ANSWER_GRACE", 60)
         line.mend()
         assert (await asyncio.to_thread(watch.next, 0)).type is grove.ChangeType.CREATED
+
+        line.drops_responses = True  # The client does not notice this outage.
+        monkeypatch.setattr(_blocking_recipes, "ANSWER_GRACE", 0.01)
+        monkeypatch.setattr(_blocking_recipes, "_CONFIRMED_WAIT", 0.01)
+        with pytest.raises(grove.RequestTimeoutError, match=line.address):
+            await asyncio.to_thread(watch.next, 0.01)
+        line.drops_responses = False
+        line.cut()
+        line.mend()
         await asyncio.to_thread(client.close)
 
 

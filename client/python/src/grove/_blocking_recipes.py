@@ -13,6 +13,9 @@ from grove._blocking_locks import Shared
 from grove._outage import ANSWER_GRACE
 from grove._timeout import timeout as time_limit
 
+# A member may have gone silent unnoticed. Shorter waits do not ask, so that polling causes no flood of requests.
+_CONFIRMED_WAIT = 1.0
+
 
 class Watch:
     """The changes of a znode, or of a whole subtree: `for change in watch`.
@@ -49,7 +52,8 @@ class Watch:
     def next(self, timeout: float | None = None) -> grove.Change:
         """Wait for the next change of a registered watch; raises `TimeoutError` after `timeout` seconds.
 
-        A client that is disconnected by then waits up to 2 s more, and raises `RequestTimeoutError` if it still is.
+        If the client is disconnected by then, or has waited for at least 1 s, it first asks whether it has missed a
+        change. It raises `RequestTimeoutError` if that has no answer within 2 s.
         """
         return self._loop.run(self._next(_arguments.time_limit(timeout)), self._watch._put_back)
 
@@ -58,7 +62,7 @@ class Watch:
         with contextlib.suppress(TimeoutError):
             async with time_limit(timeout):
                 return await watch.next()
-        if not self._client.is_connected:
+        if not self._client.is_connected or (timeout or 0) >= _CONFIRMED_WAIT:
             try:
                 async with time_limit(ANSWER_GRACE):
                     await self._client._without_timeout().sync()  # The missed changes arrive before its response.
