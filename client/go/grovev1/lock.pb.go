@@ -104,7 +104,14 @@ type LockRequest struct {
 	// The kind of clients that share this path.
 	Recipe LockRecipe `protobuf:"varint,6,opt,name=recipe,proto3,enum=grove.v1.LockRecipe" json:"recipe,omitempty"`
 	// The ACL of the new znodes, as in `CreateRequest`.
-	Acl           *Acl `protobuf:"bytes,7,opt,name=acl,proto3" json:"acl,omitempty"`
+	Acl *Acl `protobuf:"bytes,7,opt,name=acl,proto3" json:"acl,omitempty"`
+	// Identifies one acquisition, so that a late copy of this request creates nothing. Take the highest zxid that the
+	// client has seen when the acquisition begins, and keep it in all repeats. If the session has no contender at this
+	// path, and one was deleted after this zxid, the call fails with NO_NODE. So does a member whose records do not reach
+	// back to this zxid. After NO_NODE, a client that already has a token has lost its contender; a client without one
+	// begins again with the `after_zxid` in the error's metadata. Absent: every copy adds a contender if there is none,
+	// even after `Unlock`.
+	AfterZxid     *int64 `protobuf:"varint,8,opt,name=after_zxid,json=afterZxid,proto3,oneof" json:"after_zxid,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -186,6 +193,13 @@ func (x *LockRequest) GetAcl() *Acl {
 		return x.Acl
 	}
 	return nil
+}
+
+func (x *LockRequest) GetAfterZxid() int64 {
+	if x != nil && x.AfterZxid != nil {
+		return *x.AfterZxid
+	}
+	return 0
 }
 
 // The state of the session's contender. `fencing_token` or `waiting_token` identifies the contender in `Unlock`; both
@@ -281,8 +295,8 @@ type isLockResponse_State interface {
 }
 
 type LockResponse_FencingToken struct {
-	// The contender holds the lock, for as long as the lease from `SessionService.Heartbeat` lasts. A contender that
-	// entered the queue later has a higher token.
+	// The contender holds the lock, for as long as the session's lease lasts. A contender that entered the queue
+	// later has a higher token.
 	FencingToken int64 `protobuf:"varint,3,opt,name=fencing_token,json=fencingToken,proto3,oneof"`
 }
 
@@ -592,7 +606,7 @@ var File_grove_v1_lock_proto protoreflect.FileDescriptor
 
 const file_grove_v1_lock_proto_rawDesc = "" +
 	"\n" +
-	"\x13grove/v1/lock.proto\x12\bgrove.v1\x1a\x1egoogle/protobuf/duration.proto\x1a\x15grove/v1/common.proto\"\x86\x02\n" +
+	"\x13grove/v1/lock.proto\x12\bgrove.v1\x1a\x1egoogle/protobuf/duration.proto\x1a\x15grove/v1/common.proto\"\xb9\x02\n" +
 	"\vLockRequest\x125\n" +
 	"\asession\x18\x01 \x01(\v2\x1b.grove.v1.SessionCredentialR\asession\x12\x12\n" +
 	"\x04path\x18\x02 \x01(\tR\x04path\x12-\n" +
@@ -600,7 +614,10 @@ const file_grove_v1_lock_proto_rawDesc = "" +
 	"\x05value\x18\x04 \x01(\tR\x05value\x12\x18\n" +
 	"\apermits\x18\x05 \x01(\x05R\apermits\x12,\n" +
 	"\x06recipe\x18\x06 \x01(\x0e2\x14.grove.v1.LockRecipeR\x06recipe\x12\x1f\n" +
-	"\x03acl\x18\a \x01(\v2\r.grove.v1.AclR\x03acl\"\xad\x01\n" +
+	"\x03acl\x18\a \x01(\v2\r.grove.v1.AclR\x03acl\x12\"\n" +
+	"\n" +
+	"after_zxid\x18\b \x01(\x03H\x00R\tafterZxid\x88\x01\x01B\r\n" +
+	"\v_after_zxid\"\xad\x01\n" +
 	"\fLockResponse\x120\n" +
 	"\x06header\x18\x01 \x01(\v2\x18.grove.v1.ResponseHeaderR\x06header\x12\x14\n" +
 	"\x05znode\x18\x02 \x01(\tR\x05znode\x12%\n" +
@@ -699,6 +716,7 @@ func file_grove_v1_lock_proto_init() {
 		return
 	}
 	file_grove_v1_common_proto_init()
+	file_grove_v1_lock_proto_msgTypes[0].OneofWrappers = []any{}
 	file_grove_v1_lock_proto_msgTypes[1].OneofWrappers = []any{
 		(*LockResponse_FencingToken)(nil),
 		(*LockResponse_WaitingToken)(nil),

@@ -2279,7 +2279,9 @@ type OpenSessionResponse struct {
 	// The session and its secret.
 	Session *SessionCredential `protobuf:"bytes,2,opt,name=session,proto3" json:"session,omitempty"`
 	// The timeout that applies.
-	Timeout       *durationpb.Duration `protobuf:"bytes,3,opt,name=timeout,proto3" json:"timeout,omitempty"`
+	Timeout *durationpb.Duration `protobuf:"bytes,3,opt,name=timeout,proto3" json:"timeout,omitempty"`
+	// The first lease, as in `HeartbeatResponse`. Members of earlier releases leave it 0: send a heartbeat instead.
+	LeaseMs       int32 `protobuf:"varint,4,opt,name=lease_ms,json=leaseMs,proto3" json:"lease_ms,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2333,6 +2335,13 @@ func (x *OpenSessionResponse) GetTimeout() *durationpb.Duration {
 		return x.Timeout
 	}
 	return nil
+}
+
+func (x *OpenSessionResponse) GetLeaseMs() int32 {
+	if x != nil {
+		return x.LeaseMs
+	}
+	return 0
 }
 
 // A heartbeat.
@@ -3560,11 +3569,12 @@ const file_grove_v1_session_proto_rawDesc = "" +
 	"\x06labels\x18\x03 \x03(\v2(.grove.v1.OpenSessionRequest.LabelsEntryR\x06labels\x1a9\n" +
 	"\vLabelsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xb3\x01\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xce\x01\n" +
 	"\x13OpenSessionResponse\x120\n" +
 	"\x06header\x18\x01 \x01(\v2\x18.grove.v1.ResponseHeaderR\x06header\x125\n" +
 	"\asession\x18\x02 \x01(\v2\x1b.grove.v1.SessionCredentialR\asession\x123\n" +
-	"\atimeout\x18\x03 \x01(\v2\x19.google.protobuf.DurationR\atimeout\"I\n" +
+	"\atimeout\x18\x03 \x01(\v2\x19.google.protobuf.DurationR\atimeout\x12\x19\n" +
+	"\blease_ms\x18\x04 \x01(\x05R\aleaseMs\"I\n" +
 	"\x10KeepAliveRequest\x125\n" +
 	"\asession\x18\x01 \x01(\v2\x1b.grove.v1.SessionCredentialR\asession\"d\n" +
 	"\x11KeepAliveResponse\x120\n" +

@@ -97,7 +97,12 @@ final class SessionGrpcService extends SessionServiceGrpc.SessionServiceImplBase
                 .setHeader(headers.of(response))
                 .setSession(FieldMapping.credential(opened.sessionId(), opened.secret()))
                 .setTimeout(FieldMapping.duration(opened.timeoutMs()))
+                .setLeaseMs(leaseMs(opened.timeoutMs()))
                 .build();
+    }
+
+    private static int leaseMs(long timeoutMs) {
+        return Math.toIntExact(timeoutMs * LEASE_PERCENT / 100);
     }
 
     @Override
@@ -152,8 +157,7 @@ final class SessionGrpcService extends SessionServiceGrpc.SessionServiceImplBase
                         .keepAlive(FieldMapping.credential(request.hasSession(), request.getSession()), timeoutMs),
                 response -> HeartbeatResponse.newBuilder()
                         .setHeader(headers.of(response))
-                        .setLeaseMs(
-                                Math.toIntExact(((Reply.KeptAlive) response.reply()).timeoutMs() * LEASE_PERCENT / 100))
+                        .setLeaseMs(leaseMs(((Reply.KeptAlive) response.reply()).timeoutMs()))
                         .build());
     }
 
