@@ -1,5 +1,6 @@
 package io.grove.server.longpoll;
 
+import io.grove.tree.SessionId;
 import io.grove.server.pipeline.MemberCore;
 import io.grove.server.pipeline.Proof;
 import io.grove.server.request.Consistency;
@@ -29,6 +30,8 @@ public record CallContext(
         Proof proof,
         Object connection,
         long timeoutMs) {
+    private static final ReadOptions LINEARIZABLE = new ReadOptions(Consistency.LINEARIZABLE, 0);
+
     /** Makes a request for the client. The future completes on the executor. */
     CompletableFuture<ServerResponse> submit(Request request) {
         return core.pipeline()
@@ -38,6 +41,11 @@ public record CallContext(
 
     /** Makes a linearizable read, which also verifies the session's secret. */
     CompletableFuture<ServerResponse> read(Query query, Credential session) {
-        return submit(new Request.Read(query, new ReadOptions(Consistency.LINEARIZABLE, 0), 0, session));
+        return submit(new Request.Read(query, LINEARIZABLE, 0, session));
+    }
+
+    /** Applies report mode to a read that the call has made from the member's state directly. */
+    void reportRead(Query query) {
+        core.grantReports().check(core.state(), caller, SessionId.NONE, new Request.Read(query, LINEARIZABLE));
     }
 }

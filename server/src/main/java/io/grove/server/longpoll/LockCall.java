@@ -1,5 +1,6 @@
 package io.grove.server.longpoll;
 
+import io.grove.server.write.ContenderDeletions;
 import io.grove.command.Command;
 import io.grove.command.ErrorCode;
 import io.grove.command.Expected;
@@ -29,12 +30,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One {@code Lock} call: finds or creates the session's contender, and waits until it holds the lock. All state is in
- * the tree, so a repeated call continues at any member. {@link ContenderCreates} rules out a second contender.
+ * the tree, so a repeated call continues at any member. {@link ContenderCreates} rules out a second contender,
+ * and {@link ContenderDeletions} a new one after the first was deleted.
  */
 public final class LockCall extends WaitingCall {
     /**
-     * The contender must be created within this time after the call arrives. Later, the client may have acquired and
-     * released the lock through another member, and would never learn of a new contender.
+     * Without {@code after_zxid}, the contender must be created within this time after the call arrives. Later, the
+     * client may have acquired and released the lock through another member, and would never learn of a new contender.
      */
     private static final long CREATION_WINDOW_MS = 1_000;
 
@@ -63,13 +65,15 @@ public final class LockCall extends WaitingCall {
     @Override
     void begin() {
         MachineState state = context.core().state();
-        if (anyContender(state).isEmpty() && mayReadQueue(state)) {
+        Query.Get queue = new Query.Get(claim.queue());
+        if (anyContender(state).isEmpty() && mayReadQueue(state) && rejectionOfCreation(state) == null) {
+            context.reportRead(queue);
             create(state);
             return;
         }
-        // Catch up with the leader first: the client may have released its contender at another member, and a missing
-        // read permission may have been granted since.
-        then(context.read(new Query.Get(claim.queue()), claim.session()), response -> {
+        // Catch up with the leader first: the client may have released its contender at another member, and a
+        // rejection must not rest on an outdated state.
+        then(context.read(queue, claim.session()), response -> {
             if (response.reply() instanceof Reply.Rejection rejection
                     && rejection.reason() != RejectionReason.NO_NODE) {
                 finish(response.zxid(), rejection);
@@ -87,12 +91,38 @@ public final class LockCall extends WaitingCall {
         Optional<OwnContender> existing = anyContender(state);
         if (existing.isPresent()) {
             adopt(state, existing.get());
-        } else if (!isCancelled()
-                && TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - arrivedNanos) < CREATION_WINDOW_MS) {
-            create(state);
-        } else {
-            finish(state.zxid(), TOO_LATE);
+            return;
         }
+        Reply.Rejection rejection = rejectionOfCreation(state);
+        if (rejection != null) {
+            finish(state.zxid(), rejection);
+        } else if (isCancelled() || isCreationOverdue()) {
+            finish(state.zxid(), TOO_LATE);
+        } else {
+            create(state);
+        }
+    }
+
+    private boolean isCreationOverdue() {
+        long limitMs = claim.afterZxid().isPresent() ? context.timeoutMs() : CREATION_WINDOW_MS;
+        return TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - arrivedNanos) >= limitMs;
+    }
+
+    /** Why no contender may be added to this state, in which the session has none; null if one may. */
+    private Reply.@Nullable Rejection rejectionOfCreation(MachineState state) {
+        if (claim.afterZxid().isPresent()) {
+            long afterZxid = claim.afterZxid().getAsLong();
+            if (afterZxid > state.zxid()) {
+                return Reply.Rejection.badArguments(
+                        "after_zxid is " + afterZxid + ", but the ensemble has only reached zxid " + state.zxid());
+            }
+            if (context.core().latestContenderDeletion(claim.session().sessionId(), claim.queue()) > afterZxid) {
+                return gone(state, "may have been deleted after zxid " + afterZxid + "; no new one was added");
+            }
+        }
+        return LockQueue.conflictOfNewcomer(state, claim)
+                .map(conflict -> Reply.Rejection.badArguments(conflict.message()))
+                .orElse(null);
     }
 
     private void adopt(MachineState state, OwnContender existing) {
@@ -144,14 +174,14 @@ public final class LockCall extends WaitingCall {
         OwnContender own =
                 contender(state, candidate -> candidate.token() == token).orElse(null);
         if (own == null) {
-            finish(state.zxid(), gone(state));
+            finish(state.zxid(), gone(state, "was deleted"));
             return;
         }
         if (!mayReadQueue(state)) {
             fail(state, Reply.Rejection.noAuth(Permission.READ, claim.queue()));
             return;
         }
-        Standing standing = new LockQueue(state, claim, own).standing(state.accessOf(context.caller()));
+        Standing standing = new LockQueue(state, claim, own.path().name()).standing(state.accessOf(context.caller()));
         if (standing instanceof Standing.Conflicts conflict) {
             withdraw(own, conflict);
         } else if (standing instanceof Standing.Crowded) {
@@ -176,7 +206,7 @@ public final class LockCall extends WaitingCall {
     }
 
     /**
-     * Deletes the session's contender because an earlier one belongs to another recipe, but only while that one exists:
+     * Deletes the session's contender because the first one belongs to another recipe, but only while that one exists:
      * afterwards a concurrent call may have acquired the lock.
      */
     private void withdraw(OwnContender own, Standing.Conflicts conflict) {
@@ -203,14 +233,14 @@ public final class LockCall extends WaitingCall {
         finish(state.zxid(), new Reply.Rejection(rejection.reason(), rejection.message(), metadata, -1));
     }
 
-    private Reply.Rejection gone(MachineState state) {
+    private Reply.Rejection gone(MachineState state, String how) {
         SessionId session = claim.session().sessionId();
         return state.sessions().find(session) == null
                 ? Reply.Rejection.of(Result.Failure.of(ErrorCode.SESSION_EXPIRED, ""))
                 : new Reply.Rejection(
                         RejectionReason.NO_NODE,
-                        "the session's contender for " + claim.queue() + " was deleted",
-                        Map.of("path", claim.queue().value()),
+                        "the session's contender for " + claim.queue() + " " + how,
+                        Map.of("path", claim.queue().value(), "after_zxid", Long.toString(state.zxid())),
                         -1);
     }
 

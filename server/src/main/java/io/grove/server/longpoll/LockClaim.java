@@ -1,5 +1,6 @@
 package io.grove.server.longpoll;
 
+import java.util.OptionalLong;
 import io.grove.api.internal.lock.LockNote;
 import io.grove.command.Command;
 import io.grove.server.request.Credential;
@@ -18,8 +19,20 @@ import java.util.Arrays;
  * @param recipe determines the name and the data of the contender's znode
  * @param note the number of permits, and the client's value to store in the contender
  * @param acl the ACL of the new znodes
+ * @param afterZxid identifies the acquisition: no contender is created if the session has lost one since this zxid
  */
-public record LockClaim(Credential session, ZnodePath queue, Recipe recipe, LockNote note, Acl acl) {
+public record LockClaim(
+        Credential session, ZnodePath queue, Recipe recipe, LockNote note, Acl acl, OptionalLong afterZxid) {
+    /** A claim of a client that does not identify its acquisitions. */
+    public LockClaim(Credential session, ZnodePath queue, Recipe recipe, LockNote note, Acl acl) {
+        this(session, queue, recipe, note, acl, OptionalLong.empty());
+    }
+
+    /** The same claim, for the acquisition that began at this zxid. */
+    public LockClaim after(long zxid) {
+        return new LockClaim(session, queue, recipe, note, acl, OptionalLong.of(zxid));
+    }
+
     /** The command that adds the contender to the queue. */
     public Command.Create creation() {
         return new Command.Create(
@@ -30,7 +43,7 @@ public record LockClaim(Credential session, ZnodePath queue, Recipe recipe, Lock
                 0,
                 acl,
                 Command.IfExists.FAIL,
-                Command.CreateParents.CONTAINER);
+                recipe.parents());
     }
 
     private byte[] data() {

@@ -32,12 +32,22 @@ final class LockQueue {
     private final PersistentSortedMap<String, Znode> children;
     private final QueueEntry own;
 
-    LockQueue(MachineState state, LockClaim claim, OwnContender contender) {
+    /** Examines the queue for the contender with this name. */
+    LockQueue(MachineState state, LockClaim claim, String name) {
         this.state = state;
         this.claim = claim;
-        this.znode = contender.path();
+        this.znode = claim.queue().child(name);
         this.children = Objects.requireNonNull(state.tree().find(claim.queue())).children();
-        this.own = QueueEntry.of(znode.name(), claim.note()).orElseThrow();
+        this.own = QueueEntry.of(name, claim.note()).orElseThrow();
+    }
+
+    /** The conflict that a new contender would have, so that it can be rejected before other clients see it. */
+    static Optional<Standing.Conflicts> conflictOfNewcomer(MachineState state, LockClaim claim) {
+        if (state.tree().find(claim.queue()) == null) {
+            return Optional.empty();
+        }
+        LockQueue queue = new LockQueue(state, claim, claim.recipe().prefix() + "9".repeat(QueueEntry.DIGITS));
+        return Optional.ofNullable(queue.earlier()).flatMap(queue::conflict);
     }
 
     Standing standing(Access access) {
@@ -45,24 +55,32 @@ final class LockQueue {
         if (earlier == null) {
             return new Standing.Crowded();
         }
-        for (QueueEntry other : earlier) {
-            if (own.kind().isPresent()
-                    && other.kind().isPresent()
-                    && !own.kind().equals(other.kind())) {
-                return new Standing.Conflicts(
-                        claim.queue().child(other.name()),
-                        "the path " + claim.queue() + " is in use as "
-                                + other.kind().orElseThrow() + ", and cannot also be "
-                                + own.kind().orElseThrow());
-            }
+        Optional<Standing.Conflicts> conflict = conflict(earlier);
+        if (conflict.isPresent()) {
+            return conflict.get();
         }
         boolean hasFreePermit = earlier.size() < claim.note().holders();
         Optional<QueueEntry> blocker = earlier.descendingSet().stream()
-                .filter(other -> !(hasFreePermit && other.prefix().equals(own.prefix())))
+                .filter(other -> !(hasFreePermit && other.prefix().equals(own.prefix()) && !own.conflictsWith(other)))
                 .findFirst();
         return blocker.isEmpty()
                 ? new Standing.Holds()
                 : new Standing.Waits(watch(blocker.get(), claim.note().isPermit() && !hasFreePermit, access));
+    }
+
+    /**
+     * The first contender of a Grove recipe determines the use of the path. A later one of another recipe is about to
+     * leave, so it only delays the contenders behind it.
+     */
+    private Optional<Standing.Conflicts> conflict(NavigableSet<QueueEntry> earlier) {
+        return earlier.stream()
+                .filter(other -> other.kind().isPresent())
+                .findFirst()
+                .filter(own::conflictsWith)
+                .map(first -> new Standing.Conflicts(
+                        claim.queue().child(first.name()),
+                        "the path " + claim.queue() + " is in use as " + first.kind().orElseThrow()
+                                + ", and cannot also be " + own.kind().orElseThrow()));
     }
 
     /**

@@ -1,5 +1,8 @@
 package io.grove.server.longpoll;
 
+import java.util.stream.StreamSupport;
+import java.util.stream.Stream;
+import io.grove.collection.PersistentSortedMap;
 import io.grove.api.internal.lock.QueueEntry;
 import io.grove.command.Command;
 import io.grove.command.Expected;
@@ -18,6 +21,9 @@ import java.util.function.Predicate;
 
 /** A contender that a session has in a queue. */
 record OwnContender(ZnodePath path, Znode znode) {
+    /** The search for a token runs on threads that also send other clients' responses. */
+    private static final int SEARCHED_MAX = 10_000;
+
     /**
      * Finds the session's oldest matching contender in a queue. The cost does not depend on the session's other
      * ephemerals.
@@ -40,6 +46,21 @@ record OwnContender(ZnodePath path, Znode znode) {
             }
         }
         return found.stream().filter(matches).min(Comparator.comparingLong(OwnContender::token));
+    }
+
+    /**
+     * Finds the session's contender with this token in any queue, by searching a limited number of its ephemerals. The
+     * search begins at {@code near}, because a wrong path is usually the contender's own, or one of its ancestors.
+     */
+    static Optional<OwnContender> withToken(MachineState state, SessionId session, ZnodePath near, long token) {
+        PersistentSortedMap<ZnodePath, SessionId> ephemerals = state.sessions().ephemeralsByPath(session);
+        return Stream.of(ephemerals.entriesFrom(near), ephemerals.descendingBefore(near))
+                .flatMap(entries -> StreamSupport.stream(entries.spliterator(), false).limit(SEARCHED_MAX / 2))
+                .map(Map.Entry::getKey)
+                .filter(path -> QueueEntry.of(path.name(), null).isPresent())
+                .map(path -> new OwnContender(path, Objects.requireNonNull(state.tree().find(path))))
+                .filter(contender -> contender.token() == token)
+                .findFirst();
     }
 
     private static boolean hasPrefix(String name, String prefix) {

@@ -1,5 +1,6 @@
 package io.grove.server.longpoll;
 
+import io.grove.command.Command;
 import io.grove.api.internal.lock.QueueEntry;
 
 /**
@@ -24,5 +25,10 @@ public enum Recipe {
     /** The name of a contender's znode without its sequence number. */
     String prefix() {
         return prefix;
+    }
+
+    /** How a missing path is created. A kazoo lock creates its path only once, and fails for good if it is deleted. */
+    Command.CreateParents parents() {
+        return this == KAZOO ? Command.CreateParents.PERSISTENT : Command.CreateParents.CONTAINER;
     }
 }

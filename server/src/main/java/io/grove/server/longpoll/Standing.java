@@ -20,7 +20,7 @@ sealed interface Standing {
     /** The contender must wait. The watch fires when it may have acquired the lock. */
     record Waits(Watch watch) implements Standing {}
 
-    /** An earlier contender belongs to another of Grove's recipes. */
+    /** The first contender belongs to another of Grove's recipes. */
     record Conflicts(ZnodePath other, String message) implements Standing {}
 
     /** The queue has more than {@link #OTHERS_MAX} children with other names. */

@@ -39,7 +39,16 @@ public final class UnlockCall {
         if (response.isRejected()) {
             return CompletableFuture.completedFuture(response);
         }
-        return find().map(this::delete).orElseGet(() -> unlocked(response));
+        Optional<OwnContender> contender = find();
+        if (contender.isPresent()) {
+            return delete(contender.get());
+        }
+        return OwnContender.withToken(context.core().state(), session.sessionId(), queue, token)
+                .map(elsewhere -> CompletableFuture.completedFuture(ServerResponse.at(
+                        response.zxid(),
+                        Reply.Rejection.badArguments("the token belongs to the session's contender at the path "
+                                + elsewhere.path().parent() + ", which was not released"))))
+                .orElseGet(() -> unlocked(response));
     }
 
     private CompletableFuture<ServerResponse> delete(OwnContender contender) {

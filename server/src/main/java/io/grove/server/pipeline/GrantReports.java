@@ -53,7 +53,7 @@ public final class GrantReports {
     }
 
     /** Checks a request before it is executed. */
-    void check(MachineState state, Caller caller, SessionId session, Request request) {
+    public void check(MachineState state, Caller caller, SessionId session, Request request) {
         if (!state.access().hasReportedPaths()) {
             return;
         }

@@ -1,5 +1,7 @@
 package io.grove.server.pipeline;
 
+import io.grove.tree.ZnodePath;
+import io.grove.server.write.ContenderDeletions;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.machine.MachineState;
@@ -63,6 +65,7 @@ public final class MemberCore {
     private final Confirmations confirmations;
     private final RequestPipeline pipeline;
     private final PeerInbox inbox;
+    private final ContenderDeletions contenderDeletions = new ContenderDeletions();
 
     // Guarded by the state lock.
     private final List<ScheduledTask> timers = new ArrayList<>();
@@ -117,6 +120,7 @@ public final class MemberCore {
         inbox = new PeerMessages(writes, rounds, heartbeats, confirmations, duties.expirer());
         state.observe(new ApplyFanout(writes, registry, duties, clock));
         state.observe(writes.numbered());
+        state.observe(contenderDeletions);
         state.observe(sessions.slots());
         state.observe(pipeline.revocations());
         state.observe(pipeline.throttle());
@@ -246,6 +250,11 @@ public final class MemberCore {
     /** The state after the last applied command. Lock-free. */
     public MachineState state() {
         return state.current();
+    }
+
+    /** See {@link ContenderDeletions#latest}. The result covers every state that {@link #state} has returned. */
+    public long latestContenderDeletion(SessionId session, ZnodePath queue) {
+        return state.computeLocked(() -> contenderDeletions.latest(session, queue));
     }
 
     /** The guard that all ports use to check passwords. */

@@ -46,7 +46,7 @@ final class HoldersReader {
     private static List<Contender> holders(Znode queue) {
         LockQueues<Contender> queues = new LockQueues<>();
         queue.children()
-                .forEach((name, child) -> QueueEntry.of(name, null)
+                .forEach((name, child) -> QueueEntry.of(name, LockNote.of(LockNote.head(child.data())))
                         .ifPresent(entry -> queues.add(
                                 new Contender(entry, child),
                                 "/" + name,
@@ -56,6 +56,12 @@ final class HoldersReader {
         queues.forEach((path, contenders) -> contenders.stream()
                 .filter(contender -> contender.standing() == LockQueues.Standing.HOLDS)
                 .forEach(contender -> holders.add(contender.znode())));
+        // A contender behind one of another recipe is about to leave, without having held the lock.
+        holders.stream()
+                .map(Contender::entry)
+                .filter(entry -> entry.kind().isPresent())
+                .findFirst()
+                .ifPresent(first -> holders.removeIf(holder -> holder.entry().conflictsWith(first)));
         return holders;
     }
 

@@ -49,6 +49,9 @@ public final class ActivityReporter {
     /** When this member last continued after a pause; null if it has had none. */
     private volatile @Nullable Long resumedNanos;
 
+    /** When {@link #hurry} last sent a report; null if it has not. */
+    private volatile @Nullable Long hurriedNanos;
+
     private volatile long lastTickNanos;
 
     // Used by the reporter's own thread only.
@@ -102,10 +105,10 @@ public final class ActivityReporter {
         report(false);
     }
 
-    /** Adds a unary heartbeat. */
+    /** Adds a unary heartbeat. Its report is urgent, because a client with one thread can do nothing meanwhile. */
     public void add(Renewal call) {
         calls.add(call);
-        heartbeatOf(call);
+        hurry();
     }
 
     /** A client has sent a heartbeat; sends an urgent report if its session timeout is short. */
@@ -115,16 +118,18 @@ public final class ActivityReporter {
         }
     }
 
-    /** Sends an urgent report after a short delay. */
+    /** Sends an urgent report: at once, or shortly after the previous one. */
     public void hurry() {
         if (isHurried.compareAndSet(false, true)) {
+            Long previous = hurriedNanos;
             ports.thread()
                     .schedule(
                             () -> {
+                                hurriedNanos = ports.ticker().nanos();
                                 isHurried.set(false);
                                 report(true);
                             },
-                            ConfirmationTimes.URGENT_MS);
+                            previous == null ? 0 : Math.max(0, ConfirmationTimes.URGENT_MS - ageMs(previous)));
         }
     }
 

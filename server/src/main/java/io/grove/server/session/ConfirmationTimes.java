@@ -9,8 +9,8 @@ package io.grove.server.session;
  */
 public record ConfirmationTimes(long tickMs) {
     /**
-     * The delay before an urgent activity report is sent, and between the Raft heartbeats that confirm it. It limits
-     * the rate of both.
+     * The time between two urgent activity reports, and between the Raft heartbeats that confirm them. It limits the
+     * rate of both.
      */
     public static final long URGENT_MS = 20;
 

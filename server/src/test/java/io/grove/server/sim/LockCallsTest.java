@@ -129,6 +129,125 @@ class LockCallsTest {
     }
 
     @Test
+    void aLateCopyCreatesNothingAfterTheRelease() {
+        LockClaim claim = claim(1).after(scene.ensemble.oracle.zxid());
+        Reply.Contender held = contender(scene.at(0).lock(claim, 0));
+        assertThat(contender(scene.at(1).lock(claim, 0))).isEqualTo(held);
+        long releasedZxid = scene.done(scene.at(0).unlock(claim, held.token())).zxid();
+
+        for (LockClaim late : List.of(claim, claim.after(releasedZxid - 1))) {
+            assertThat(scene.rejection(scene.at(1).lock(late, 0)).reason()).isEqualTo(RejectionReason.NO_NODE);
+        }
+
+        assertThat(scene.children("/lock")).isEmpty();
+        assertThat(contender(scene.at(2).lock(claim.after(releasedZxid), 0)).token())
+                .isGreaterThan(held.token());
+    }
+
+    @Test
+    void aLateCopyAtAMemberThatHasMissedTheWholeAcquisitionCreatesNothing() {
+        LockClaim claim = claim(1).after(scene.ensemble.oracle.zxid());
+        scene.ensemble.log.stall(scene.id(1));
+        scene.done(scene.at(0).unlock(claim, contender(scene.at(0).lock(claim, 0)).token()));
+
+        CompletableFuture<ServerResponse> late = scene.at(1).lock(claim, 0);
+        scene.assertWaits(late);
+        scene.ensemble.log.heal(scene.id(1));
+
+        assertThat(scene.rejection(late).reason()).isEqualTo(RejectionReason.NO_NODE);
+        assertThat(scene.children("/lock")).isEmpty();
+    }
+
+    @Test
+    void aHolderLearnsThatItsZnodeWasDeletedAndCanBeginAgain() {
+        LockClaim claim = claim(1).after(scene.ensemble.oracle.zxid());
+        Reply.Contender held = contender(scene.at(0).lock(claim, 0));
+        scene.write(null, new Command.DeleteTree(claim.queue(), Expected.ANY, 10));
+
+        Reply.Rejection lost = scene.rejection(scene.at(1).lock(claim, 0));
+
+        assertThat(lost.reason()).isEqualTo(RejectionReason.NO_NODE);
+        LockClaim next = claim.after(Long.parseLong(lost.metadata().get("after_zxid")));
+        assertThat(contender(scene.at(2).lock(next, 0)).token()).isGreaterThan(held.token());
+    }
+
+    @Test
+    void releasesOfOtherSessionsAndOtherPathsDoNotMakeARequestLate() {
+        LockClaim claim = claim(1).after(scene.ensemble.oracle.zxid());
+        for (LockClaim other : List.of(claim(1), SimCalls.claim(claim.session(), "/other", 1))) {
+            scene.done(scene.at(0).unlock(other, contender(scene.at(0).lock(other, 0)).token()));
+        }
+
+        assertThat(contender(scene.at(1).lock(claim, 0)).isHolder()).isTrue();
+    }
+
+    @Test
+    void aMemberCatchesUpWithAfterZxidButRejectsOneThatTheEnsembleHasNotReached() {
+        LockClaim claim = claim(1);
+        scene.ensemble.log.stall(scene.id(1));
+        scene.write(null, UnaryScene.create("/other", CreateMode.PERSISTENT));
+        CompletableFuture<ServerResponse> ahead = scene.at(1).lock(claim.after(scene.ensemble.oracle.zxid()), 0);
+        scene.assertWaits(ahead);
+        scene.ensemble.log.heal(scene.id(1));
+
+        assertThat(contender(ahead).isHolder()).isTrue();
+        assertThat(scene.rejection(scene.at(1).lock(claim(1).after(Long.MAX_VALUE), 0)).reason())
+                .isEqualTo(RejectionReason.BAD_ARGUMENTS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/a/lock/lock-0000000000", "/a", "/a/lock/below", "/A", "/z"})
+    void unlockWithTheTokenOfAnotherPathFails(String path) {
+        LockClaim claim = SimCalls.claim(scene.open(), "/a/lock", 1);
+        LockClaim wrong = SimCalls.claim(claim.session(), path, 1);
+        long token = contender(scene.at(0).lock(claim, 0)).token();
+
+        assertThat(scene.rejection(scene.at(1).unlock(wrong, token)).message()).contains("at the path /a/lock,");
+
+        assertThat(scene.children("/a/lock")).hasSize(1);
+        assertThat(scene.reply(scene.at(1).unlock(claim, token))).isEqualTo(new Reply.Unlocked());
+        assertThat(scene.reply(scene.at(1).unlock(claim, token))).isEqualTo(new Reply.Unlocked());
+    }
+
+    @Test
+    void aLibrarysContenderWithWrongPermitsOnlyDelaysTheOthers() {
+        Reply.Contender held = contender(scene.at(0).lock(claim(3), 0));
+        LockClaim wrong = claim(4);
+        scene.write(wrong.session(), wrong.creation());
+
+        CompletableFuture<ServerResponse> correct = scene.at(1).lock(claim(3), LONG_MS);
+        scene.assertWaits(correct);
+        assertThat(((Reply.Holders) scene.reply(scene.at(2).holders("/lock"))).holders())
+                .extracting(Reply.Holder::znode)
+                .startsWith(held.znode())
+                .doesNotContain(new ZnodePath("/lock/lock-0000000001"));
+        scene.done(scene.at(0).close(wrong.session()));
+
+        assertThat(contender(correct).isHolder()).isTrue();
+    }
+
+    @Test
+    void ofConcurrentContendersWithDifferentPermitsOneRemains() {
+        LockClaim two = claim(2);
+        LockClaim three = claim(3);
+        List<CompletableFuture<ServerResponse>> calls = List.of(scene.at(1).lock(two, 0), scene.at(2).lock(three, 0));
+
+        assertThat(calls.stream().map(call -> scene.done(call).isRejected())).containsExactlyInAnyOrder(true, false);
+        assertThat(scene.children("/lock")).hasSize(1);
+    }
+
+    @Test
+    void aHeartbeatDoesNotWaitForATick() {
+        Credential session = scene.open();
+        for (int i = 0; i < 10; i++) {
+            CompletableFuture<ServerResponse> heartbeat = scene.at(i % 3).heartbeat(session);
+            scene.ensemble.time.advance(60);
+
+            assertThat(heartbeat).isCompletedWithValueMatching(response -> !response.isRejected());
+        }
+    }
+
+    @Test
     void aSemaphoreAdmitsItsPermitsAndAnyReleaseAdmitsTheNext() {
         LockClaim first = claim(2);
         Reply.Contender held = contender(scene.at(0).lock(first, 0));
@@ -142,7 +261,7 @@ class LockCallsTest {
     }
 
     @Test
-    void aContenderOfAnotherKindIsRejectedAndRemoved() {
+    void aContenderOfAnotherKindIsRejectedWithoutEnteringTheQueue() {
         contender(scene.at(0).lock(claim(2), 0));
         LockClaim election =
                 new LockClaim(scene.open(), new ZnodePath("/lock"), Recipe.ELECTION, LockNote.EXCLUSIVE, Acl.OPEN);
@@ -151,7 +270,7 @@ class LockCallsTest {
             assertThat(scene.rejection(scene.at(1).lock(other, LONG_MS)).message())
                     .contains("in use as a semaphore with 2 slots");
         }
-        assertThat(scene.children("/lock")).hasSize(1);
+        assertThat(contender(scene.at(0).lock(claim(2), 0)).znode().name()).isEqualTo("lock-0000000001");
     }
 
     @Test

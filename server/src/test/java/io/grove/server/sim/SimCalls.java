@@ -1,5 +1,8 @@
 package io.grove.server.sim;
 
+import io.grove.server.request.Consistency;
+import io.grove.server.request.ReadOptions;
+import io.grove.server.request.Query;
 import io.grove.api.internal.lock.LockNote;
 import io.grove.command.Command;
 import io.grove.server.longpoll.CallContext;
@@ -49,6 +52,12 @@ record SimCalls(SimNode node) {
 
     CompletableFuture<ServerResponse> unlock(LockClaim claim, long token) {
         return new UnlockCall(context(), claim.session(), claim.queue(), token).start();
+    }
+
+    CompletableFuture<ServerResponse> holders(String path) {
+        Request read = new Request.Read(
+                new Query.LockHolders(new ZnodePath(path)), new ReadOptions(Consistency.LINEARIZABLE, 0));
+        return node.core().pipeline().submitUnary(read, Caller.ANONYMOUS, TIMEOUT_MS);
     }
 
     CompletableFuture<ServerResponse> poll(String path, long fromZxid, long waitMs) {

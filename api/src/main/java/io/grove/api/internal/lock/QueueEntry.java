@@ -84,4 +84,9 @@ public record QueueEntry(
         }
         return prefix.equals(LOCK) && note != null ? Optional.of(note.kind()) : Optional.empty();
     }
+
+    /** Whether the two entries are known to belong to different Grove recipes, which cannot share a path. */
+    public boolean conflictsWith(QueueEntry other) {
+        return kind().isPresent() && other.kind().isPresent() && !kind().equals(other.kind());
+    }
 }

@@ -35,12 +35,16 @@ public final class LockMapping {
         if (valueBytes > VALUE_BYTES_MAX) {
             throw new RejectedException(Reply.Rejection.tooLarge("the value", valueBytes, VALUE_BYTES_MAX));
         }
-        return new LockClaim(
+        if (request.getAfterZxid() < 0) {
+            throw RejectedException.badArguments("after_zxid is negative");
+        }
+        LockClaim claim = new LockClaim(
                 FieldMapping.credential(request.hasSession(), request.getSession()),
                 queue(request.getPath()),
                 recipe,
                 new LockNote(Math.max(1, permits), request.getValue()),
                 request.hasAcl() ? AclMapping.acl(request.getAcl()) : Acl.OPEN);
+        return request.hasAfterZxid() ? claim.after(request.getAfterZxid()) : claim;
     }
 
     /** The path of a lock. */
