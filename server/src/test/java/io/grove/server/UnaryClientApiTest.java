@@ -4,6 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
+import java.util.stream.Stream;
+import java.util.stream.IntStream;
+import java.util.Iterator;
+import io.grpc.Context;
+import com.google.protobuf.ByteString;
+import io.grove.api.v1.WatchMode;
+import io.grove.api.v1.WatchResponse;
+import io.grove.api.v1.WatchRequest;
+import io.grove.api.v1.WatchFilter;
+import io.grove.api.v1.NodeKind;
+import io.grove.api.v1.GetRequest;
+import io.grove.api.v1.GetResponse;
+import io.grove.api.v1.OpenSessionResponse;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Duration;
@@ -84,6 +97,7 @@ class UnaryClientApiTest {
         HeartbeatRequest heartbeat =
                 HeartbeatRequest.newBuilder().setSession(session).build();
         assertThat(sessions().heartbeat(heartbeat).getLeaseMs()).isEqualTo(58_800);
+        assertThat(opened().getLeaseMs()).isEqualTo(58_800);
 
         sessions()
                 .closeSession(
@@ -117,12 +131,92 @@ class UnaryClientApiTest {
         assertThat(holders(path)).extracting(LockHolder::getFencingToken).containsExactly(waiting.getWaitingToken());
     }
 
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "UNRECOGNIZED")
+    void aSharedQueueLooksAsCuratorAndKazooExpect(LockRecipe recipe) {
+        String path = "/shared/" + recipe;
+        String znode = locks().lock(
+                        lock(path).setRecipe(recipe).setValue("host:80").build())
+                .getZnode();
+
+        assertThat(get(znode).getData().toStringUtf8()).isEqualTo("host:80");
+        assertThat(get(path).getStat().getKind())
+                .isEqualTo(
+                        recipe == LockRecipe.LOCK_RECIPE_KAZOO
+                                ? NodeKind.NODE_KIND_PERSISTENT
+                                : NodeKind.NODE_KIND_CONTAINER);
+    }
+
+    @Test
+    void aLateCopyOfLockFailsOnlyIfItHasAfterZxid() {
+        LockRequest.Builder request = lock("/late").setAfterZxid(create("/before-late"));
+        long token = locks().lock(request.build()).getFencingToken();
+        locks().unlock(unlock("/late").setToken(token).build());
+
+        assertThat(reason(() -> locks().lock(request.build()))).isEqualTo("NO_NODE");
+        assertThat(locks().lock(request.clearAfterZxid().build()).getFencingToken())
+                .isGreaterThan(token);
+    }
+
+    @Test
+    void missedWritesKeepTheirDataThoughTogetherItExceedsAMessage() {
+        long start = create("/large");
+        List<String> paths = IntStream.range(0, 7).mapToObj(i -> "/large/" + i).toList();
+        ByteString data = ByteString.copyFrom(new byte[400_000]);
+        paths.forEach(path -> tree().create(
+                        CreateRequest.newBuilder().setPath(path).setData(data).build()));
+        WatchFilter withData = WatchFilter.newBuilder().setWithData(true).build();
+
+        List<WatchEvent> polled = new ArrayList<>();
+        PollRequest.Builder poll = PollRequest.newBuilder()
+                .setPath("/large")
+                .setRecursive(true)
+                .setFilter(withData)
+                .setFromZxid(start);
+        for (int polls = 0; polls < paths.size(); polls++) {
+            PollResponse response = watchService().poll(poll.build());
+            polled.addAll(response.getEventsList());
+            poll.setFromZxid(response.getHeader().getZxid());
+        }
+        assertThat(polled).extracting(WatchEvent::getPath).isEqualTo(paths);
+        assertThat(polled).extracting(event -> event.getNode().getData().size()).containsOnly(data.size());
+
+        WatchRequest watch = WatchRequest.newBuilder()
+                .setPath("/large")
+                .setMode(WatchMode.WATCH_MODE_PERSISTENT_RECURSIVE)
+                .setFilter(withData)
+                .setFromZxid(start)
+                .build();
+        try (Context.CancellableContext call = Context.current().withCancellation()) {
+            call.run(() -> {
+                Iterator<WatchResponse> watched = watchService().watch(watch);
+                for (String path : paths) {
+                    WatchResponse event = nextEvent(watched);
+                    assertThat(event.getPath()).isEqualTo(path);
+                    assertThat(event.getNode().getData().size()).isEqualTo(data.size());
+                }
+                create("/large/live");
+                assertThat(nextEvent(watched).getPath()).isEqualTo("/large/live");
+            });
+        }
+        await().until(() -> watches() == 0);
+    }
+
+    private static WatchResponse nextEvent(Iterator<WatchResponse> responses) {
+        return Stream.generate(responses::next)
+                .filter(response -> response.getZxid() != 0)
+                .findFirst()
+                .orElseThrow();
+    }
+
     @Test
     void invalidLockRequestsCreateNothing() {
         for (LockRequest.Builder request : List.of(
                 lock("/"),
                 lock("invalid"),
                 lock("/invalid").clearSession(),
+                lock("/invalid").setAfterZxid(-1),
+                lock("/invalid").setAfterZxid(Long.MAX_VALUE),
                 lock("/invalid").setPermits(-1),
                 lock("/invalid").setPermits(1_001),
                 lock("/invalid").setPermits(2).setRecipe(LockRecipe.LOCK_RECIPE_ELECTION),
@@ -286,6 +380,10 @@ class UnaryClientApiTest {
                 .getHoldersList();
     }
 
+    private static GetResponse get(String path) {
+        return tree().get(GetRequest.newBuilder().setPath(path).build());
+    }
+
     private static long create(String path) {
         return tree().create(CreateRequest.newBuilder().setPath(path).build())
                 .getHeader()
@@ -293,10 +391,13 @@ class UnaryClientApiTest {
     }
 
     private static SessionCredential open() {
+        return opened().getSession();
+    }
+
+    private static OpenSessionResponse opened() {
         return sessions()
                 .openSession(
-                        OpenSessionRequest.newBuilder().setTimeout(LONG_WAIT).build())
-                .getSession();
+                        OpenSessionRequest.newBuilder().setTimeout(LONG_WAIT).build());
     }
 
     private static long watches() {

@@ -1,5 +1,6 @@
 package io.grove.server.pipeline;
 
+import io.grove.server.watch.Replay;
 import io.grove.access.Access;
 import io.grove.access.Denial;
 import io.grove.command.Result;
@@ -305,9 +306,10 @@ final class StreamWatches {
     }
 
     private List<WatchEvent> missed(Watch watch, long fromZxid, int eventsMax) {
-        return budget().take(connection.owner(), fromZxid, watch)
+        Replay missed = budget().take(connection.owner(), fromZxid, watch)
                 ? state.resume(connection, watch, fromZxid, eventsMax)
                 : state.resync(connection, watch);
+        return missed.events();
     }
 
     private void replay(List<WatchEvent> missed) {

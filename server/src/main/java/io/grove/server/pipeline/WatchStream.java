@@ -1,5 +1,6 @@
 package io.grove.server.pipeline;
 
+import io.grove.server.watch.Replay;
 import io.grove.access.Denial;
 import io.grove.machine.MachineState;
 import io.grove.server.request.Reply;
@@ -34,6 +35,9 @@ public final class WatchStream implements WatchSink {
     /** Guarded by the state lock. */
     private boolean isRegistered;
 
+    /** The zxid after which missed events remain to be replayed. Written under the state lock. */
+    private volatile OptionalLong nextPageAfter = OptionalLong.empty();
+
     private ScheduledTask expiry = () -> {};
 
     WatchStream(
@@ -61,16 +65,31 @@ public final class WatchStream implements WatchSink {
             end(Reply.Rejection.of(denial, watch.path()));
             return;
         }
-        isRegistered = true;
         long zxid = fromZxid.orElse(current.zxid());
         outbox.offer(new OutboundFrame.Progress(zxid));
-        List<WatchEvent> missed = state.replayBudget().take(owner(), zxid, watch)
+        Replay replay = state.replayBudget().take(owner(), zxid, watch)
                 ? state.resume(this, watch, zxid, StreamWatches.REPLAYED_EVENTS_MAX)
                 : state.resync(this, watch);
+        isRegistered = !replay.hasMore();
+        List<WatchEvent> missed = replay.events();
         if (!missed.isEmpty()) {
             long lastZxid = missed.get(missed.size() - 1).zxid();
+            nextPageAfter = replay.hasMore() ? OptionalLong.of(lastZxid) : OptionalLong.empty();
             outbox.offer(new OutboundFrame.Events(lastZxid, false, missed));
             closeIfOneShot(lastZxid);
+        }
+    }
+
+    /** Adds the next page of missed events, if there is one. The endpoint calls it when it has emptied the outbox. */
+    public void nextPage() {
+        if (nextPageAfter.isPresent()) {
+            state.locked(() -> {
+                OptionalLong fromZxid = nextPageAfter;
+                nextPageAfter = OptionalLong.empty();
+                if (fromZxid.isPresent()) {
+                    begin(state.current(), fromZxid);
+                }
+            });
         }
     }
 
@@ -91,6 +110,11 @@ public final class WatchStream implements WatchSink {
     @Override
     public long eventBytesMax() {
         return outbox.eventBytesMax();
+    }
+
+    @Override
+    public boolean resumesInPages() {
+        return true;
     }
 
     @Override

@@ -241,13 +241,13 @@ public final class LocalState implements AppliedListener {
     }
 
     /**
-     * Registers a watch that resumes from a zxid, unless a missed event ends the watch; see
+     * Registers a watch that resumes from a zxid, unless a missed event ends the watch or more remain; see
      * {@link ChangeHistory#replay}. Needs the lock; the caller must deliver the missed events before it releases the
      * lock.
      *
      * @return the missed events
      */
-    public List<WatchEvent> resume(WatchSink sink, Watch watch, long fromZxid, int eventsMax) {
+    public Replay resume(WatchSink sink, Watch watch, long fromZxid, int eventsMax) {
         assert lock.isHeldByCurrentThread();
         return register(
                 sink,
@@ -256,16 +256,16 @@ public final class LocalState implements AppliedListener {
     }
 
     /** Registers a watch that may have missed events, without searching the history. Needs the lock. */
-    public List<WatchEvent> resync(WatchSink sink, Watch watch) {
+    public Replay resync(WatchSink sink, Watch watch) {
         assert lock.isHeldByCurrentThread();
         return register(sink, watch, ChangeHistory.resync(current.zxid(), watch));
     }
 
-    private List<WatchEvent> register(WatchSink sink, Watch watch, Replay missed) {
-        if (!missed.isOver()) {
+    private Replay register(WatchSink sink, Watch watch, Replay missed) {
+        if (!missed.isOver() && !missed.hasMore()) {
             watches.add(sink, watch);
         }
-        return missed.events();
+        return missed;
     }
 
     /** A budget for a new stream's history searches. Needs the lock. */

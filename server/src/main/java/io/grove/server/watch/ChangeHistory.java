@@ -254,7 +254,7 @@ public final class ChangeHistory {
 
     /**
      * The events that a watch has missed, in order; for a one-shot watch only the first. One RESYNC if they are unknown
-     * or too many.
+     * or too many. A sink that resumes in pages gets the events of as many writes as fit together with their data.
      *
      * @param sink the stream that receives the watch's events
      * @param watch the watch, which is not in the table yet
@@ -287,6 +287,12 @@ public final class ChangeHistory {
                         return resync(zxid, watch);
                     }
                     missed.add(at, watchable, states.apply(at), FiredWatches.of(List.of(watch)));
+                }
+                if (missed.lacksDataOfLaterWrite() && sink.resumesInPages()) {
+                    List<WatchEvent> earlier = missed.events().stream()
+                            .filter(event -> event.zxid() < at)
+                            .toList();
+                    return new Replay(earlier, false, true);
                 }
                 if (missed.isOverfull()) {
                     return resync(zxid, watch);

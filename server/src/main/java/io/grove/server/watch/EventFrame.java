@@ -23,6 +23,7 @@ final class EventFrame {
     private long bytesLeft;
     private long nodeBytesLeft;
     private boolean isOverfull;
+    private boolean lacksDataOfLaterWrite;
 
     EventFrame(WatchSink sink, int eventsMax) {
         this.sink = sink;
@@ -43,7 +44,7 @@ final class EventFrame {
                 watchable.type(),
                 watchable.path(),
                 fired.ids(),
-                state == null ? null : find(state, watchable.path(), fired));
+                state == null ? null : find(zxid, state, watchable.path(), fired));
         bytesLeft -= event.bytes();
         isOverfull |= bytesLeft < 0 || events.size() == eventsMax || watchable.type() == WatchEventType.RESYNC;
         if (!isOverfull) {
@@ -56,17 +57,23 @@ final class EventFrame {
         return isOverfull;
     }
 
+    /** Whether a znode was left out of a write's event that would have had more room in a frame of its own. */
+    boolean lacksDataOfLaterWrite() {
+        return lacksDataOfLaterWrite;
+    }
+
     List<WatchEvent> events() {
         return events;
     }
 
-    private @Nullable EventNode find(KeptState kept, ZnodePath path, FiredWatches fired) {
+    private @Nullable EventNode find(long zxid, KeptState kept, ZnodePath path, FiredWatches fired) {
         Znode znode = fired.withStat() ? kept.state().tree().find(path) : null;
         if (znode == null || !kept.allows(kept.accessOf(sink.caller()), Permission.READ, path, znode)) {
             return null;
         }
         int bytes = fired.withData() ? znode.dataLength() : 0;
         if (bytes > nodeBytesLeft) {
+            lacksDataOfLaterWrite |= !events.isEmpty() && events.get(0).zxid() < zxid;
             return null;
         }
         nodeBytesLeft -= bytes;

@@ -21,6 +21,14 @@ public interface WatchSink {
     long eventBytesMax();
 
     /**
+     * Whether the sink can take a watch's missed events in several parts; see {@link Replay#hasMore}. A session cannot,
+     * because its other events and responses would overtake the later parts.
+     */
+    default boolean resumesInPages() {
+        return false;
+    }
+
+    /**
      * Whether the sink's watches have ids. Otherwise a watch is identified by its path and mode, events name no
      * watches, {@link #eventBytesMax} does not apply, and {@link WatchEventType#RESYNC} ends its stream.
      */

@@ -112,6 +112,7 @@ final class WatchDrain {
             }
             OutboundFrame frame = outbox.poll();
             if (frame == null) {
+                source.nextPage();
                 return;
             }
             send(frame);
