@@ -12,6 +12,7 @@ record ClosedLoops(List<ComparedWorkload> workloads, Rounds rounds) implements M
     static final List<ComparedWorkload> WORKLOADS = List.copyOf(EnumSet.complementOf(EnumSet.of(
             ComparedWorkload.SET_9X1,
             ComparedWorkload.SET_20KB,
+            ComparedWorkload.UNARY_LOCK_SESSION,
             ComparedWorkload.GET_LINEARIZABLE_9X1,
             ComparedWorkload.UNARY_LOCK_1,
             ComparedWorkload.UNARY_LOCK_8,

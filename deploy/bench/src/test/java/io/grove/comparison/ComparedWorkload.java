@@ -44,6 +44,8 @@ enum ComparedWorkload {
     UNARY_LOCK_8(8, 1, ComparedWorkload::unaryLock),
     /** The unary lock with 32 contenders. */
     UNARY_LOCK_32(32, 1, ComparedWorkload::unaryLock),
+    /** Opens a session, acquires and releases an uncontended lock, and closes the session, by unary calls. */
+    UNARY_LOCK_SESSION(1, 1, ComparedWorkload::lockInNewSession),
     /** Events of one key for 1,000 watches of 10 clients. */
     WATCH_10(10, 100, FanOut::new),
     /** Events of one key for 1,000 watches of 1,000 clients. */
@@ -133,6 +135,10 @@ enum ComparedWorkload {
 
     private static CompletableFuture<?> unaryLock(LoadClient client, String key) {
         return client.unaryLock(SHARED);
+    }
+
+    private static CompletableFuture<?> lockInNewSession(LoadClient client, String key) {
+        return client.lockInNewSession(SHARED);
     }
 
     private static String fresh(String key) {

@@ -45,8 +45,7 @@ final class EtcdLoad implements LoadClient {
 
     EtcdLoad(String host, int port) {
         channel = new EtcdChannel(host, port);
-        leased =
-                channel.call(GRANT, message().addField(1, number(LEASE_SECONDS)).addField(2, number(lease)));
+        leased = grant(lease);
         keepAlives = channel.stream(KEEP_ALIVE, response -> {}, leased);
         watches = new EtcdWatches(channel);
         stayAlive();
@@ -140,7 +139,23 @@ final class EtcdLoad implements LoadClient {
     /** Uses the lock service that each etcd member provides. */
     @Override
     public CompletableFuture<?> lock(String key) {
-        return leased.thenCompose(granted -> channel.call(LOCK, ofKey(key).addField(2, number(lease))))
+        return leased.thenCompose(granted -> lock(key, lease));
+    }
+
+    @Override
+    public CompletableFuture<?> lockInNewSession(String key) {
+        long own = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
+        return grant(own)
+                .thenCompose(granted -> lock(key, own))
+                .thenCompose(released -> channel.call(REVOKE, message().addField(1, number(own))));
+    }
+
+    private CompletableFuture<UnknownFieldSet> grant(long id) {
+        return channel.call(GRANT, message().addField(1, number(LEASE_SECONDS)).addField(2, number(id)));
+    }
+
+    private CompletableFuture<UnknownFieldSet> lock(String key, long owner) {
+        return channel.call(LOCK, ofKey(key).addField(2, number(owner)))
                 .thenCompose(held -> channel.call(UNLOCK, message().addField(1, held.getField(2))));
     }
 

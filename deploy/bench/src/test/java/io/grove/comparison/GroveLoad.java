@@ -78,11 +78,20 @@ final class GroveLoad implements LoadClient {
     }
 
     @Override
-    public synchronized CompletableFuture<?> unaryLock(String key) {
+    public CompletableFuture<?> unaryLock(String key) {
+        return unary().lock(key + "/lock");
+    }
+
+    @Override
+    public CompletableFuture<?> lockInNewSession(String key) {
+        return unary().lockInNewSession(key + "/lock");
+    }
+
+    private synchronized GroveUnaryLock unary() {
         if (unary == null) {
             unary = new GroveUnaryLock(address);
         }
-        return unary.lock(key + "/lock");
+        return unary;
     }
 
     @Override

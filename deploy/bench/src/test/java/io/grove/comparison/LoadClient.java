@@ -44,6 +44,11 @@ interface LoadClient extends AutoCloseable {
         return lock(key);
     }
 
+    /** Like {@code unaryLock}, in a session or lease that is opened before and closed afterwards. */
+    default CompletableFuture<?> lockInNewSession(String key) {
+        throw new IllegalArgumentException("only grove and etcd open a session on an existing connection");
+    }
+
     /** Runs the callback on each change of an existing key, starting when the returned future completes. */
     CompletableFuture<?> watch(String key, Runnable changed);
 
