@@ -29,6 +29,7 @@ final class LockQueue {
     private final MachineState state;
     private final LockClaim claim;
     private final ZnodePath znode;
+    private final Znode parent;
     private final PersistentSortedMap<String, Znode> children;
     private final QueueEntry own;
 
@@ -37,7 +38,8 @@ final class LockQueue {
         this.state = state;
         this.claim = claim;
         this.znode = claim.queue().child(name);
-        this.children = Objects.requireNonNull(state.tree().find(claim.queue())).children();
+        this.parent = Objects.requireNonNull(state.tree().find(claim.queue()));
+        this.children = parent.children();
         this.own = QueueEntry.of(name, claim.note()).orElseThrow();
     }
 
@@ -116,14 +118,15 @@ final class LockQueue {
         int others = 0;
         Iterator<Map.Entry<String, Znode>> unread = children.iterator();
         while (unread.hasNext()) {
-            Optional<QueueEntry> contender = contender(unread.next());
+            Map.Entry<String, Znode> child = unread.next();
+            Optional<QueueEntry> contender = contender(child);
             contender.filter(entry -> entry.isBefore(own)).ifPresent(earlier::add);
-            if (contender.filter(this::isOrderedWithOwn).isEmpty()) {
+            if (same == claim.note().holders() || contender.filter(this::isOrderedWithOwn).isEmpty()) {
                 if (++others > Standing.OTHERS_MAX) {
                     return null;
                 }
             } else if (++same == claim.note().holders()) {
-                unread = children.entriesFrom(own.prefix() + (char) ('9' + 1)).iterator();
+                unread = QueueHead.childrenAfterQueue(parent, own.prefix(), child.getKey());
             }
         }
         Iterator<Map.Entry<String, Znode>> before =

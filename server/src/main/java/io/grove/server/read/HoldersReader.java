@@ -1,5 +1,9 @@
 package io.grove.server.read;
 
+import io.grove.server.watch.QueueHead;
+import java.util.Map;
+import java.util.Iterator;
+import java.util.HashMap;
 import io.grove.api.internal.lock.LockNote;
 import io.grove.api.internal.lock.LockQueues;
 import io.grove.api.internal.lock.QueueEntry;
@@ -45,13 +49,26 @@ final class HoldersReader {
 
     private static List<Contender> holders(Znode queue) {
         LockQueues<Contender> queues = new LockQueues<>();
-        queue.children()
-                .forEach((name, child) -> QueueEntry.of(name, LockNote.of(LockNote.head(child.data())))
-                        .ifPresent(entry -> queues.add(
-                                new Contender(entry, child),
-                                "/" + name,
-                                child.owner().value(),
-                                LockNote.head(child.data()))));
+        Map<String, Integer> countByPrefix = new HashMap<>();
+        Iterator<Map.Entry<String, Znode>> unread = queue.children().iterator();
+        while (unread.hasNext()) {
+            Map.Entry<String, Znode> child = unread.next();
+            Znode znode = child.getValue();
+            byte[] head = LockNote.head(znode.data());
+            LockNote note = LockNote.of(head);
+            QueueEntry entry = QueueEntry.of(child.getKey(), note).orElse(null);
+            if (entry == null || znode.owner().isNone()) {
+                continue;
+            }
+            queues.add(new Contender(entry, znode), "/" + entry.name(), znode.owner().value(), head);
+            // Skip the contenders that certainly wait, so that a long queue costs no more than a short one.
+            if (entry.isNamedByGrove()
+                    && !entry.isWide()
+                    && countByPrefix.merge(entry.prefix(), 1, Integer::sum) > note.holders()
+                    && !entry.isReader()) {
+                unread = QueueHead.childrenAfterQueue(queue, entry.prefix(), entry.name());
+            }
+        }
         List<Contender> holders = new ArrayList<>();
         queues.forEach((path, contenders) -> contenders.stream()
                 .filter(contender -> contender.standing() == LockQueues.Standing.HOLDS)

@@ -36,6 +36,8 @@ public record QueueHead(ZnodePath queue, String prefix, int permits) {
     /** A new contender is compared with this many contenders at the front of the queue, and with its predecessor. */
     private static final int COMPARED_MAX = 32;
 
+    private static final long NUMBER_MAX = 9_999_999_999L;
+
     private static final String SLOTS = "slots=";
     private static final int SLOTS_LENGTH_MAX = "slots=1000 ".length();
 
@@ -51,7 +53,7 @@ public record QueueHead(ZnodePath queue, String prefix, int permits) {
             return false;
         }
         return !isContender(name, own)
-                || (followsItsKind(parent.children(), name, slots(own)) && !mayHaveForeign(parent.children(), name));
+                || (followsItsKind(parent.children(), name, slots(own)) && !mayHaveForeign(parent, name));
     }
 
     /** Whether this existing znode is in the head. */
@@ -108,13 +110,12 @@ public record QueueHead(ZnodePath queue, String prefix, int permits) {
     }
 
     /**
-     * Whether contenders of another kind may exist. Searches the children that sort before and after the queue, which
-     * ends with {@code last} unless its create was a repeated request.
+     * Whether contenders of another kind may exist. Searches the children that sort before and after the queue.
      */
-    private boolean mayHaveForeign(PersistentSortedMap<String, Znode> children, String last) {
+    private boolean mayHaveForeign(Znode parent, String own) {
         Iterator<Map.Entry<String, Znode>> below =
-                children.descendingBefore(lowest()).iterator();
-        Iterator<Map.Entry<String, Znode>> above = children.entriesAfter(last).iterator();
+                parent.children().descendingBefore(lowest()).iterator();
+        Iterator<Map.Entry<String, Znode>> above = childrenAfterQueue(parent, prefix, own);
         for (int searched = 0; below.hasNext() || above.hasNext(); searched++) {
             Map.Entry<String, Znode> child = below.hasNext() ? below.next() : above.next();
             String name = child.getKey();
@@ -123,6 +124,15 @@ public record QueueHead(ZnodePath queue, String prefix, int permits) {
             }
         }
         return false;
+    }
+
+    /** Skips the rest of a queue: returns the children that sort after this one, and after the queue's newest znode. */
+    public static Iterator<Map.Entry<String, Znode>> childrenAfterQueue(Znode parent, String prefix, String name) {
+        String number = Long.toString(Math.min(parent.createCount(), NUMBER_MAX));
+        String end = prefix + "0".repeat(QueueEntry.DIGITS - number.length()) + number;
+        return parent.children()
+                .entriesAfter(name.compareTo(end) > 0 ? name : end)
+                .iterator();
     }
 
     private static boolean isContender(String name, Znode znode) {

@@ -2,6 +2,7 @@ package io.grove.server.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.server.watch.QueueHead;
 import io.grove.api.internal.lock.LockNote;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
@@ -227,6 +228,25 @@ class LockCallsTest {
     }
 
     @Test
+    void aWaiterWatchesOnlyItsOwnTurnThoughThousandsAreBehindIt() {
+        LockClaim claim = claim(2);
+        Command fifty = new Command.Multi(Collections.nCopies(50, claim.creation()));
+        for (int i = 0; i < 11; i++) {
+            Credential session = scene.open();
+            scene.write(session, fifty);
+            scene.write(session, fifty);
+        }
+
+        assertThat(scene.children("/lock")).hasSize(1_100);
+        assertThat(new QueueHead(claim.queue(), "lock-", 2)
+                        .includes(claim.queue().child("lock-0000000005"), scene.ensemble.oracle.state()))
+                .isTrue();
+        assertThat(((Reply.Holders) scene.reply(scene.at(2).holders("/lock"))).holders())
+                .extracting(holder -> holder.znode().name())
+                .containsExactly("lock-0000000000", "lock-0000000001");
+    }
+
+    @Test
     void ofConcurrentContendersWithDifferentPermitsOneRemains() {
         LockClaim two = claim(2);
         LockClaim three = claim(3);
@@ -285,7 +305,7 @@ class LockCallsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"_c_1234-lock-", "abcd__lock__", "zz__rlock__", "latch-", "lock-"})
+    @ValueSource(strings = {"_c_1234-lock-", "abcd__lock__", "zz__rlock__", "latch-", "lock-", "lock-7-lock-"})
     void contenderWaitsForContendersOfOtherLibraries(String prefix) {
         Credential other = scene.open();
         Command.Create foreign = UnaryScene.create("/lock/" + prefix, CreateMode.EPHEMERAL_SEQUENTIAL);
