@@ -78,6 +78,14 @@ func (c claim) prefix() (string, error) {
 	return prefix, nil
 }
 
+// parents returns how a missing path is created. A kazoo lock creates its path only once, and fails if it is deleted.
+func (c claim) parents() Parents {
+	if c.naming == KazooNaming {
+		return PersistentParents
+	}
+	return ContainerParents
+}
+
 // blockers returns the earlier contenders that this contender must wait for.
 func (c claim) blockers(earlier []contender) []contender {
 	hasFreePermit := len(earlier) < c.permits

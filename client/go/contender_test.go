@@ -7,7 +7,11 @@ import (
 	"strings"
 	"testing"
 
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/credentials/insecure"
+
 	grove "grove/client/go"
+	"grove/client/go/grovev1"
 )
 
 func contender(ctx context.Context, t *testing.T, client *grove.Client, prefix, data string) string {
@@ -101,6 +105,20 @@ func TestNamings(t *testing.T) {
 	equal(t, string(must(client.Get(ctx, held.Path))(t).Data), "exclusive")
 	_, err := client.LockAs(ctx, "/namings", 3)
 	fails(t, err, grove.ErrBadArguments)
+}
+
+func TestOnlyAPathThatIsSharedWithKazooIsPersistent(t *testing.T) {
+	ctx := begin(t)
+	client := open(ctx, t, ensemble.Servers)
+	must(client.LockAs(ctx, "/with-kazoo", grove.KazooNaming))(t)
+	must(client.LockAs(ctx, "/with-curator", grove.CuratorNaming))(t)
+	member := must(grpc.NewClient(ensemble.Members[0].Address, grpc.WithTransportCredentials(insecure.NewCredentials())))(t)
+	defer func() { _ = member.Close() }()
+	kind := func(path string) grovev1.NodeKind {
+		return must(grovev1.NewTreeServiceClient(member).Get(ctx, &grovev1.GetRequest{Path: path}))(t).GetStat().GetKind()
+	}
+	equal(t, kind("/with-kazoo"), grovev1.NodeKind_NODE_KIND_PERSISTENT)
+	equal(t, kind("/with-curator"), grovev1.NodeKind_NODE_KIND_CONTAINER)
 }
 
 func TestLockCheckFencesFormerHolderWhenZnodeNameIsReused(t *testing.T) {

@@ -56,7 +56,7 @@ func (c *Client) enqueue(ctx context.Context, queue string, claim claim) (*queue
 	if err := ctx.Err(); err != nil {
 		return nil, notSent(err)
 	}
-	op := OpCreate(queue+"/"+prefix, claim.data, EphemeralSequential, ContainerParents)
+	op := OpCreate(queue+"/"+prefix, claim.data, EphemeralSequential, claim.parents())
 	p, turn := c.session.newTurnWatch(op.request, claim)
 	c.send(ctx, p)
 	response, err := c.await(ctx, p)

@@ -90,8 +90,8 @@ type LockRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The session that owns the contender.
 	Session *SessionCredential `protobuf:"bytes,1,opt,name=session,proto3" json:"session,omitempty"`
-	// A znode that is used for this lock only, and not the root. It is created as a container if it is missing, and so
-	// are its ancestors.
+	// A znode that is used for this lock only, and not the root. If it is missing, it is created with its ancestors: as
+	// containers, or with LOCK_RECIPE_KAZOO as persistent znodes.
 	Path string `protobuf:"bytes,2,opt,name=path,proto3" json:"path,omitempty"`
 	// How long to wait for the lock. Absent or zero: do not wait. The member waits for at most 60 s, and responds before
 	// the deadline of the call.

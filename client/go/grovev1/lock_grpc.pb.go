@@ -42,7 +42,8 @@ type LockServiceClient interface {
 	// of an earlier release. The metadata of an error has `waiting_token` if the contender is known to remain.
 	Lock(ctx context.Context, in *LockRequest, opts ...grpc.CallOption) (*LockResponse, error)
 	// Deletes the session's contender with this token, whether it holds the lock or waits. Succeeds if there is no such
-	// contender. Needs READ and DELETE on the path. Errors: BAD_ARGUMENTS, SESSION_EXPIRED, WRONG_SECRET, NO_AUTH.
+	// contender. Needs READ and DELETE on the path. Errors: BAD_ARGUMENTS, also if the session has this token at another
+	// path (up to 10,000 of its ephemerals are searched); SESSION_EXPIRED, WRONG_SECRET, NO_AUTH.
 	Unlock(ctx context.Context, in *UnlockRequest, opts ...grpc.CallOption) (*UnlockResponse, error)
 	// Returns the current holders. Needs READ on the path and on the holders' znodes. Errors: BAD_ARGUMENTS, NO_AUTH,
 	// TOO_LARGE if the values exceed 2 MiB.
@@ -104,7 +105,8 @@ type LockServiceServer interface {
 	// of an earlier release. The metadata of an error has `waiting_token` if the contender is known to remain.
 	Lock(context.Context, *LockRequest) (*LockResponse, error)
 	// Deletes the session's contender with this token, whether it holds the lock or waits. Succeeds if there is no such
-	// contender. Needs READ and DELETE on the path. Errors: BAD_ARGUMENTS, SESSION_EXPIRED, WRONG_SECRET, NO_AUTH.
+	// contender. Needs READ and DELETE on the path. Errors: BAD_ARGUMENTS, also if the session has this token at another
+	// path (up to 10,000 of its ephemerals are searched); SESSION_EXPIRED, WRONG_SECRET, NO_AUTH.
 	Unlock(context.Context, *UnlockRequest) (*UnlockResponse, error)
 	// Returns the current holders. Needs READ on the path and on the holders' znodes. Errors: BAD_ARGUMENTS, NO_AUTH,
 	// TOO_LARGE if the values exceed 2 MiB.

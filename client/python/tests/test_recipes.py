@@ -3,11 +3,14 @@ from __future__ import annotations
 import asyncio
 import copy
 
+import grpc
 import pytest
 
 import grove
 from conftest import Ensemble
 from grove import operations
+from grove.v1.common_pb2 import NODE_KIND_CONTAINER, NODE_KIND_PERSISTENT
+from grove.v1.tree_pb2 import GetRequest, GetResponse
 
 
 async def contend(client: grove.Client, path: str, data: bytes | None = None, times: int = 1) -> list[str]:
@@ -203,6 +206,19 @@ async def test_readers_of_all_namings_hold_together(
             assert (held.znode[:-10], (await client.get(held.znode)).data) == (f"/sides/{writer}", data)
             with pytest.raises(TimeoutError):
                 await client.read_lock("/sides", timeout=0).__aenter__()
+
+
+@pytest.mark.parametrize("naming", list(grove.Naming))
+async def test_only_a_path_that_is_shared_with_kazoo_is_persistent(ensemble: Ensemble, naming: grove.Naming) -> None:
+    path = f"/kind-{naming.name}"
+    async with (
+        ensemble.client() as client,
+        client.lock(path, naming=naming),
+        grpc.aio.insecure_channel(ensemble.servers.partition(",")[0]) as member,
+    ):
+        response = await member.unary_unary("/grove.v1.TreeService/Get")(GetRequest(path=path).SerializeToString())
+    expected = NODE_KIND_PERSISTENT if naming is grove.Naming.KAZOO else NODE_KIND_CONTAINER
+    assert GetResponse.FromString(response).stat.kind == expected
 
 
 async def test_the_next_candidate_leads(ensemble: Ensemble) -> None:

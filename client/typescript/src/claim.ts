@@ -54,6 +54,11 @@ export class Claim {
     return this.isReader ? "shared" : this.naming === "grove" ? null : "exclusive";
   }
 
+  /** How a missing path is created. A kazoo lock creates its path only once, and fails if it is deleted. */
+  get parents(): "persistent" | "container" {
+    return this.naming === "kazoo" ? "persistent" : "container";
+  }
+
   /** Whether this contender and the given one are both readers, any number of which may hold the lock together. */
   sharesWith({ prefix, note }: Contender): boolean {
     return this.isReader && (/(__READ__|__rlock__)$/.test(prefix) || (prefix === "lock-" && note === "shared"));

@@ -81,7 +81,7 @@ class QueueEntry {
   ) {}
 
   static async take(session: Calls, path: string, claim: Claim, data: Data, signal?: AbortSignal): Promise<QueueEntry> {
-    const options = { mode: "ephemeralSequential", parents: "container" } as const;
+    const options = { mode: "ephemeralSequential", parents: claim.parents } as const;
     const { request, result } = operations.create(`${path}/${claim.prefix}`, data, options);
     const { connection } = session.channel;
     const turn = connection.watches.addTurn();

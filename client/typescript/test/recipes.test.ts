@@ -155,6 +155,7 @@ void test("a contender takes the name that another library respects, and the fir
   for (const naming of ["grove", "curator", "kazoo"] as const) {
     await using lock = await one.lock(`/named-lock/${naming}`, { naming });
     await using leadership = await one.election(`/named/${naming}`).campaign(naming, { naming });
+    assert.equal((await one.get(`/named-lock/${naming}`)).stat.kind, naming === "kazoo" ? "persistent" : "container");
     await queue(one, `/named/${naming}`, ["candidate-"]);
     assert.equal(String(await one.election(`/named/${naming}`).leader()), naming);
     names.push(...[lock, leadership].map(({ path }) => /([^/]*)0{10}$/.exec(path)?.[1]));

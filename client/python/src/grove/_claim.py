@@ -7,7 +7,7 @@ import re
 from dataclasses import dataclass
 
 from grove import _arguments
-from grove.model import Naming
+from grove.model import CreateParents, Naming
 
 PERMITS_MAX = 1_000
 _SLOTS = re.compile(rb"slots=([1-9][0-9]{0,3})( |\Z)")
@@ -47,6 +47,11 @@ class Claim:
         if self.role in (Role.LOCK, Role.WRITER) and Naming(naming) is not Naming.GROVE:
             return b"exclusive"  # Curator fails on a contender without data.
         return b"slots=%d" % self.permits if self.permits > 1 else None
+
+    @staticmethod
+    def parents(naming: Naming) -> CreateParents:
+        """Return how a missing path is created. A kazoo lock creates its path only once, and fails if it is deleted."""
+        return CreateParents.PERSISTENT if Naming(naming) is Naming.KAZOO else CreateParents.CONTAINER
 
     @property
     def kind(self) -> str:

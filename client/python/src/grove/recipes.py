@@ -52,6 +52,7 @@ class Lock:
         self._path = _arguments.path(path).rstrip("/")
         self._claim = claim or self._claim
         self._prefix = self._claim.prefix(naming)
+        self._parents = Claim.parents(naming)
         self._timeout = _arguments.time_limit(timeout)
         self._data = self._claim.data(naming) or _arguments.data(data, "the name")
         self._blocks: Blocks[Held] = Blocks()
@@ -98,7 +99,7 @@ class Lock:
     async def _acquire(self, client: Calls, deadline: Deadline) -> OwnZnode:
         """Create the contender's znode and wait for the lock. On cancellation, the znode is deleted once it exists."""
         path, mode = f"{self._path}/{self._prefix}", CreateMode.EPHEMERAL_SEQUENTIAL
-        operation = operations.create(path, self._data, mode=mode, parents=CreateParents.CONTAINER)
+        operation = operations.create(path, self._data, mode=mode, parents=self._parents)
         turns, turn, observer = client._opened().turns, None, None
         if self._claim.role is not Role.READER:  # No queue watch for readers: they wait only for earlier writers.
             turn = turns.add(client._linked().watches.next_id())

@@ -1,5 +1,7 @@
 package io.grove.client.recipe;
 
+import io.grove.client.CreateParents;
+import io.grove.client.CreateOptions;
 import io.grove.api.internal.lock.LockNote;
 import io.grove.api.internal.lock.QueueEntry;
 import io.grove.client.GroveException;
@@ -43,6 +45,15 @@ record Claim(Role role, Naming naming, LockNote note) {
      */
     byte @Nullable [] data() {
         return naming == Naming.GROVE && note.equals(LockNote.EXCLUSIVE) ? null : note.data();
+    }
+
+    /**
+     * How the contender's znode is created. A kazoo lock creates its path only once, and fails for good if it is
+     * deleted, so a path that is shared with kazoo is persistent.
+     */
+    CreateOptions options() {
+        return CreateOptions.ephemeralSequential()
+                .withParents(naming == Naming.KAZOO ? CreateParents.PERSISTENT : CreateParents.CONTAINER);
     }
 
     /**

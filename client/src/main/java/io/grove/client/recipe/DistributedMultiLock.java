@@ -54,7 +54,7 @@ public final class DistributedMultiLock {
         CompletableFuture<Committed> commit = client.patient()
                 .commit(paths.stream()
                         .map(path -> Operation.create(
-                                RecipePaths.prefix(path) + claim.prefix(), claim.data(), QueueSlot.OPTIONS))
+                                RecipePaths.prefix(path) + claim.prefix(), claim.data(), claim.options()))
                         .toList());
         List<QueueSlot> contenders = new ArrayList<>();
         for (int i = 0; i < paths.size(); i++) {

@@ -12,6 +12,9 @@ public enum Naming {
      * lock {@code InterProcessReadWriteLock}, for an election {@code LeaderLatch}.
      */
     CURATOR,
-    /** Names that kazoo respects: its {@code Lock}, {@code ReadLock}, {@code WriteLock} and {@code Election}. */
+    /**
+     * Names that kazoo respects: its {@code Lock}, {@code ReadLock}, {@code WriteLock} and {@code Election}. A missing
+     * path is created as a persistent znode, as kazoo expects.
+     */
     KAZOO
 }

@@ -1,7 +1,6 @@
 package io.grove.client.recipe;
 
 import io.grove.client.CreateOptions;
-import io.grove.client.CreateParents;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
@@ -35,9 +34,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class QueueSlot {
     private static final CompletableFuture<Void> NOTHING = CompletableFuture.completedFuture(null);
-
-    /** How the znode of a contender is created. */
-    static final CreateOptions OPTIONS = CreateOptions.ephemeralSequential().withParents(CreateParents.CONTAINER);
 
     /** The slot's progress. It only moves down this list, and may skip states. */
     private enum State {
@@ -92,7 +88,7 @@ final class QueueSlot {
      * Joins the queue with a znode that the caller creates.
      *
      * @param creation creates the znode through the given {@link GroveClient#patient} view, with the given
-     *     options or with {@link #OPTIONS}
+     *     options or with {@link Claim#options}
      */
     QueueSlot(
             GroveClient client,
@@ -105,7 +101,8 @@ final class QueueSlot {
         this.holding = new HoldingTime(client, () -> lost.complete(null), this::abandon);
         client.addSessionListener(sessionListener);
         int permits = claim.permits();
-        CreateOptions options = permits == 0 ? OPTIONS : OPTIONS.withTurn(new TurnWatch(permits, this::turnWatchFired));
+        CreateOptions plain = claim.options();
+        CreateOptions options = permits == 0 ? plain : plain.withTurn(new TurnWatch(permits, this::turnWatchFired));
         var unused = creation.apply(this.client, options).whenComplete((made, failure) -> {
             if (failure == null) {
                 created.complete(made);

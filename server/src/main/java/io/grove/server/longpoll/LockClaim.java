@@ -50,9 +50,10 @@ public record LockClaim(
         return recipe == Recipe.LOCK ? note.data() : note.name().getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Whether an existing contender was created for the same request. */
+    /** Whether an existing contender was created for the same request, by a member of any release. */
     boolean matches(OwnContender contender) {
+        byte[] data = contender.znode().data();
         return contender.path().name().startsWith(recipe.prefix())
-                && Arrays.equals(contender.znode().data(), data());
+                && (recipe == Recipe.LOCK ? LockNote.of(data).equals(note) : Arrays.equals(data, data()));
     }
 }

@@ -2,6 +2,7 @@ package io.grove.api.internal.lock;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.stream.Stream;
 import java.util.Arrays;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,17 @@ public record LockNote(int holders, String name) {
         return isPermit() ? "a semaphore with " + holders + " slots" : "a lock";
     }
 
+    /**
+     * The znode's data. The name of an exclusive contender stands alone unless it could be misread, because Curator and
+     * kazoo show the whole data as the name.
+     */
     public byte[] data() {
+        boolean isAmbiguous = Stream.of(EXCLUSIVE_WORD, SHARED_WORD, SLOTS_WORD).anyMatch(name::startsWith);
+        return holders == 1 && !name.isEmpty() && !isAmbiguous ? name.getBytes(UTF_8) : dataWithKind();
+    }
+
+    /** The data in the form that always begins with the kind of contender. */
+    public byte[] dataWithKind() {
         String word = holders == 1 ? EXCLUSIVE_WORD : isShared() ? SHARED_WORD : SLOTS_WORD + holders;
         return (name.isEmpty() ? word : word + " " + name).getBytes(UTF_8);
     }

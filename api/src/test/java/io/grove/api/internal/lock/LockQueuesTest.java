@@ -67,6 +67,22 @@ class LockQueuesTest {
 
     @ParameterizedTest
     @CsvSource({
+        "1, host:80,        host:80",
+        "1, '',             exclusive",
+        "1, shared,         exclusive shared",
+        "1, slots=2 a,      exclusive slots=2 a",
+        "1, exclusive host, exclusive exclusive host",
+        "2, host:80,        slots=2 host:80"
+    })
+    void anExclusiveContendersNameStandsAloneUnlessItCouldBeMisread(int permits, String name, String data) {
+        LockNote note = new LockNote(permits, name);
+
+        assertThat(note.data()).asString(UTF_8).isEqualTo(data);
+        assertThat(LockNote.of(note.data())).isEqualTo(note);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
         "lock-:shared lock-:shared lock-: lock-:shared,        HOLDS HOLDS WAITS WAITS",
         "lock-:slots=2 lock-:slots=2 lock-:slots=2,            HOLDS HOLDS WAITS",
         "lock-: candidate-: candidate-: lock-:slots=2,         HOLDS HOLDS WAITS HOLDS",

@@ -3,6 +3,7 @@ package io.grove.client.recipe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.grove.client.NodeKind;
 import io.grove.client.Acl;
 import io.grove.client.AclEntry;
 import io.grove.client.AclOptions;
@@ -32,6 +33,22 @@ class MixedQueueTest {
     private static String contend(GroveClient client, String prefix) throws InterruptedException {
         CreateOptions options = CreateOptions.ephemeralSequential().withParents(CreateParents.PERSISTENT);
         return client.blocking().create(prefix, new byte[] {7}, options).path();
+    }
+
+    @Test
+    void onlyAPathThatIsSharedWithKazooIsPersistent(GroveClient client) throws Exception {
+        for (Naming naming : Naming.values()) {
+            String path = "/kind-" + naming;
+            DistributedLock.Held held = new DistributedLock(client, path)
+                    .withNaming(naming)
+                    .withName("host:80")
+                    .acquireAsync()
+                    .join();
+
+            assertThat(client.blocking().get(held.znode()).data()).asString().isEqualTo("host:80");
+            assertThat(client.blocking().get(path).stat().kind())
+                    .isEqualTo(naming == Naming.KAZOO ? NodeKind.PERSISTENT : NodeKind.CONTAINER);
+        }
     }
 
     @Test
