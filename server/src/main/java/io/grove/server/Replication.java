@@ -102,7 +102,8 @@ final class Replication implements AutoCloseable {
                 CoreSettings.loggedRequestBytesMax(config),
                 config.get(Settings.ZONE),
                 readiness.probe().isGood(),
-                digests.ownLoads());
+                digests.ownLoads(),
+                true);
     }
 
     MemberCore core() {

@@ -1,9 +1,9 @@
 package io.grove.client.recipe;
 
-import io.grove.client.CreateParents;
-import io.grove.client.CreateOptions;
 import io.grove.api.internal.lock.LockNote;
 import io.grove.api.internal.lock.QueueEntry;
+import io.grove.client.CreateOptions;
+import io.grove.client.CreateParents;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
 import java.util.List;

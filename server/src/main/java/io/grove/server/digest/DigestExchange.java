@@ -105,7 +105,7 @@ public final class DigestExchange {
         public Response(Map<Long, Long> digests, int knownFeatureLevel) {
             this(
                     digests,
-                    new MemberFacts(knownFeatureLevel, 0, 0, "", false, Map.of()),
+                    new MemberFacts(knownFeatureLevel, 0, 0, "", false, Map.of(), false),
                     Optional.empty(),
                     Optional.empty());
         }

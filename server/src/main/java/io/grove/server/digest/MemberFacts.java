@@ -12,6 +12,8 @@ import java.util.Map;
  * @param zone its zone, empty if it reports none
  * @param isReady whether it reports that it is ready for clients
  * @param loads its load by resource, empty if it reports none
+ * @param knowsPlainLockValues whether it recognizes the contender of a repeated {@code Lock} call if its data is only
+ *     the value
  */
 public record MemberFacts(
         int knownFeatureLevel,
@@ -19,4 +21,5 @@ public record MemberFacts(
         int requestBytesMax,
         String zone,
         boolean isReady,
-        Map<String, Load> loads) {}
+        Map<String, Load> loads,
+        boolean knowsPlainLockValues) {}

@@ -1,6 +1,5 @@
 package io.grove.server.longpoll;
 
-import io.grove.tree.SessionId;
 import io.grove.server.pipeline.MemberCore;
 import io.grove.server.pipeline.Proof;
 import io.grove.server.request.Consistency;
@@ -11,6 +10,7 @@ import io.grove.server.request.Request;
 import io.grove.server.request.ServerResponse;
 import io.grove.server.time.Scheduler;
 import io.grove.tree.Caller;
+import io.grove.tree.SessionId;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 

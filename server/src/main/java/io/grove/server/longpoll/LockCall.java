@@ -1,6 +1,5 @@
 package io.grove.server.longpoll;
 
-import io.grove.server.write.ContenderDeletions;
 import io.grove.command.Command;
 import io.grove.command.ErrorCode;
 import io.grove.command.Expected;
@@ -15,6 +14,7 @@ import io.grove.server.session.OutboundFrame;
 import io.grove.server.time.Ticker;
 import io.grove.server.watch.Watch;
 import io.grove.server.write.ContenderCreates;
+import io.grove.server.write.ContenderDeletions;
 import io.grove.tree.Acl;
 import io.grove.tree.Permission;
 import io.grove.tree.SessionId;

@@ -1,6 +1,5 @@
 package io.grove.server.longpoll;
 
-import java.util.OptionalLong;
 import io.grove.api.internal.lock.LockNote;
 import io.grove.command.Command;
 import io.grove.server.request.Credential;
@@ -10,6 +9,7 @@ import io.grove.tree.SessionId;
 import io.grove.tree.ZnodePath;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.OptionalLong;
 
 /**
  * What a {@code Lock} call requests.
@@ -20,17 +20,29 @@ import java.util.Arrays;
  * @param note the number of permits, and the client's value to store in the contender
  * @param acl the ACL of the new znodes
  * @param afterZxid identifies the acquisition: no contender is created if the session has lost one since this zxid
+ * @param storesKind whether the data of an exclusive contender begins with its kind even if it has a value
  */
 public record LockClaim(
-        Credential session, ZnodePath queue, Recipe recipe, LockNote note, Acl acl, OptionalLong afterZxid) {
+        Credential session,
+        ZnodePath queue,
+        Recipe recipe,
+        LockNote note,
+        Acl acl,
+        OptionalLong afterZxid,
+        boolean storesKind) {
     /** A claim of a client that does not identify its acquisitions. */
     public LockClaim(Credential session, ZnodePath queue, Recipe recipe, LockNote note, Acl acl) {
-        this(session, queue, recipe, note, acl, OptionalLong.empty());
+        this(session, queue, recipe, note, acl, OptionalLong.empty(), false);
     }
 
     /** The same claim, for the acquisition that began at this zxid. */
     public LockClaim after(long zxid) {
-        return new LockClaim(session, queue, recipe, note, acl, OptionalLong.of(zxid));
+        return new LockClaim(session, queue, recipe, note, acl, OptionalLong.of(zxid), storesKind);
+    }
+
+    /** The same claim, with the data that a member of an earlier release expects if the call is repeated there. */
+    public LockClaim forEarlierMembers() {
+        return new LockClaim(session, queue, recipe, note, acl, afterZxid, true);
     }
 
     /** The command that adds the contender to the queue. */
@@ -47,7 +59,10 @@ public record LockClaim(
     }
 
     private byte[] data() {
-        return recipe == Recipe.LOCK ? note.data() : note.name().getBytes(StandardCharsets.UTF_8);
+        if (recipe != Recipe.LOCK) {
+            return note.name().getBytes(StandardCharsets.UTF_8);
+        }
+        return storesKind ? note.dataWithKind() : note.data();
     }
 
     /** Whether an existing contender was created for the same request, by a member of any release. */

@@ -81,8 +81,9 @@ final class LockQueue {
                 .filter(own::conflictsWith)
                 .map(first -> new Standing.Conflicts(
                         claim.queue().child(first.name()),
-                        "the path " + claim.queue() + " is in use as " + first.kind().orElseThrow()
-                                + ", and cannot also be " + own.kind().orElseThrow()));
+                        "the path " + claim.queue() + " is in use as "
+                                + first.kind().orElseThrow() + ", and cannot also be "
+                                + own.kind().orElseThrow()));
     }
 
     /**
@@ -121,7 +122,8 @@ final class LockQueue {
             Map.Entry<String, Znode> child = unread.next();
             Optional<QueueEntry> contender = contender(child);
             contender.filter(entry -> entry.isBefore(own)).ifPresent(earlier::add);
-            if (same == claim.note().holders() || contender.filter(this::isOrderedWithOwn).isEmpty()) {
+            if (same == claim.note().holders()
+                    || contender.filter(this::isOrderedWithOwn).isEmpty()) {
                 if (++others > Standing.OTHERS_MAX) {
                     return null;
                 }

@@ -1,9 +1,7 @@
 package io.grove.server.longpoll;
 
-import java.util.stream.StreamSupport;
-import java.util.stream.Stream;
-import io.grove.collection.PersistentSortedMap;
 import io.grove.api.internal.lock.QueueEntry;
+import io.grove.collection.PersistentSortedMap;
 import io.grove.command.Command;
 import io.grove.command.Expected;
 import io.grove.machine.MachineState;
@@ -18,6 +16,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /** A contender that a session has in a queue. */
 record OwnContender(ZnodePath path, Znode znode) {
@@ -55,10 +55,12 @@ record OwnContender(ZnodePath path, Znode znode) {
     static Optional<OwnContender> withToken(MachineState state, SessionId session, ZnodePath near, long token) {
         PersistentSortedMap<ZnodePath, SessionId> ephemerals = state.sessions().ephemeralsByPath(session);
         return Stream.of(ephemerals.entriesFrom(near), ephemerals.descendingBefore(near))
-                .flatMap(entries -> StreamSupport.stream(entries.spliterator(), false).limit(SEARCHED_MAX / 2))
+                .flatMap(entries ->
+                        StreamSupport.stream(entries.spliterator(), false).limit(SEARCHED_MAX / 2))
                 .map(Map.Entry::getKey)
                 .filter(path -> QueueEntry.of(path.name(), null).isPresent())
-                .map(path -> new OwnContender(path, Objects.requireNonNull(state.tree().find(path))))
+                .map(path -> new OwnContender(
+                        path, Objects.requireNonNull(state.tree().find(path))))
                 .filter(contender -> contender.token() == token)
                 .findFirst();
     }

@@ -1,7 +1,7 @@
 package io.grove.server.longpoll;
 
-import io.grove.command.Command;
 import io.grove.api.internal.lock.QueueEntry;
+import io.grove.command.Command;
 
 /**
  * The client recipes whose lock queues a contender can join. Each recognizes contenders by the prefix of their names.

@@ -52,7 +52,8 @@ public final class DigestGrpcService extends DigestServiceGrpc.DigestServiceImpl
                 .setStateBytesMax(facts.stateBytesMax())
                 .setRequestBytesMax(facts.requestBytesMax())
                 .setZone(facts.zone())
-                .setReady(facts.isReady());
+                .setReady(facts.isReady())
+                .setPlainLockValues(facts.knowsPlainLockValues());
         facts.loads()
                 .forEach((resource, load) -> message.putLoads(
                         resource,

@@ -131,7 +131,8 @@ public final class PeerDigests implements DigestExchange.Peers, AutoCloseable {
                 response.getRequestBytesMax(),
                 response.getZone(),
                 response.getReady(),
-                Map.copyOf(loads));
+                Map.copyOf(loads),
+                response.getPlainLockValues());
     }
 
     private synchronized @Nullable ManagedChannel channelTo(MemberId member) {

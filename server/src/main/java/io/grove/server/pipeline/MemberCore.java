@@ -1,7 +1,5 @@
 package io.grove.server.pipeline;
 
-import io.grove.tree.ZnodePath;
-import io.grove.server.write.ContenderDeletions;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.machine.MachineState;
@@ -34,10 +32,12 @@ import io.grove.server.time.ScheduledTask;
 import io.grove.server.watch.ChangeHistory;
 import io.grove.server.watch.WatchTable;
 import io.grove.server.write.BurstThrottle;
+import io.grove.server.write.ContenderDeletions;
 import io.grove.server.write.PeerInbox;
 import io.grove.server.write.StateLimit;
 import io.grove.server.write.WritePath;
 import io.grove.tree.SessionId;
+import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

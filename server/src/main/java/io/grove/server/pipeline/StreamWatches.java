@@ -1,6 +1,5 @@
 package io.grove.server.pipeline;
 
-import io.grove.server.watch.Replay;
 import io.grove.access.Access;
 import io.grove.access.Denial;
 import io.grove.command.Result;
@@ -19,6 +18,7 @@ import io.grove.server.session.SessionConnection;
 import io.grove.server.state.LocalState;
 import io.grove.server.time.Ticker;
 import io.grove.server.watch.QueueHead;
+import io.grove.server.watch.Replay;
 import io.grove.server.watch.ReplayBudget;
 import io.grove.server.watch.Watch;
 import io.grove.server.watch.WatchEvent;

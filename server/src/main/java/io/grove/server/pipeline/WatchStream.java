@@ -1,6 +1,5 @@
 package io.grove.server.pipeline;
 
-import io.grove.server.watch.Replay;
 import io.grove.access.Denial;
 import io.grove.machine.MachineState;
 import io.grove.server.request.Reply;
@@ -10,6 +9,7 @@ import io.grove.server.shares.Owner;
 import io.grove.server.state.LocalState;
 import io.grove.server.time.ScheduledTask;
 import io.grove.server.watch.EventBatch;
+import io.grove.server.watch.Replay;
 import io.grove.server.watch.Watch;
 import io.grove.server.watch.WatchEvent;
 import io.grove.server.watch.WatchSink;

@@ -1,20 +1,20 @@
 package io.grove.server.read;
 
-import io.grove.server.watch.QueueHead;
-import java.util.Map;
-import java.util.Iterator;
-import java.util.HashMap;
 import io.grove.api.internal.lock.LockNote;
 import io.grove.api.internal.lock.LockQueues;
 import io.grove.api.internal.lock.QueueEntry;
 import io.grove.server.request.Reply;
 import io.grove.server.request.ReplyWeight;
+import io.grove.server.watch.QueueHead;
 import io.grove.tree.Permission;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 
 /** Finds the holders of a lock, by the same rules as {@code grove locks}. */
 final class HoldersReader {
@@ -60,7 +60,11 @@ final class HoldersReader {
             if (entry == null || znode.owner().isNone()) {
                 continue;
             }
-            queues.add(new Contender(entry, znode), "/" + entry.name(), znode.owner().value(), head);
+            queues.add(
+                    new Contender(entry, znode),
+                    "/" + entry.name(),
+                    znode.owner().value(),
+                    head);
             // Skip the contenders that certainly wait, so that a long queue costs no more than a short one.
             if (entry.isNamedByGrove()
                     && !entry.isWide()

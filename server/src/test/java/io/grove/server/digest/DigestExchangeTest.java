@@ -291,7 +291,7 @@ class DigestExchangeTest {
     void zoneAndLimitOfAListenerReachAllAndStayWhileItIsDown() {
         List<MemberId> added = addListeners(2);
         MemberId far = added.get(1);
-        members.get(far).facts = new MemberFacts(1, 77, 0, "far", true, Map.of());
+        members.get(far).facts = new MemberFacts(1, 77, 0, "far", true, Map.of(), true);
         writeAndApply(1);
 
         for (boolean isUp : List.of(true, false)) {
@@ -387,7 +387,7 @@ class DigestExchangeTest {
     }
 
     private void report(MemberId id, Load load) {
-        members.get(id).facts = new MemberFacts(1, 0, 0, "", true, Map.of("watches", load));
+        members.get(id).facts = new MemberFacts(1, 0, 0, "", true, Map.of("watches", load), true);
     }
 
     private static long admissionLimit(Load... others) {
@@ -443,7 +443,7 @@ class DigestExchangeTest {
         private DigestMarks marks;
         private DigestExchange exchange;
         private MachineState state = MachineState.EMPTY;
-        private MemberFacts facts = new MemberFacts(1, 0, 0, "", true, Map.of());
+        private MemberFacts facts = new MemberFacts(1, 0, 0, "", true, Map.of(), true);
         private boolean isOfAnotherVersion;
 
         Member(MemberId id) {

@@ -74,7 +74,7 @@ class PeerDigestsTest {
 
     @Test
     void aResponseCarriesTheClockOfItsMember() throws Exception {
-        MemberFacts facts = new MemberFacts(1, 0, 0, "", true, Map.of());
+        MemberFacts facts = new MemberFacts(1, 0, 0, "", true, Map.of(), true);
 
         assertThat(ask(new DigestGrpcService(
                                 () -> GROUP, new DigestMarks(), () -> facts, Optional::empty, () -> {}, time))

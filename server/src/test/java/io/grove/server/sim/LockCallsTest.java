@@ -2,7 +2,6 @@ package io.grove.server.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grove.server.watch.QueueHead;
 import io.grove.api.internal.lock.LockNote;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
@@ -16,6 +15,7 @@ import io.grove.server.request.Credential;
 import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply;
 import io.grove.server.request.ServerResponse;
+import io.grove.server.watch.QueueHead;
 import io.grove.server.write.ContenderCreates;
 import io.grove.tree.Acl;
 import io.grove.tree.CreateMode;
@@ -149,7 +149,8 @@ class LockCallsTest {
     void aLateCopyAtAMemberThatHasMissedTheWholeAcquisitionCreatesNothing() {
         LockClaim claim = claim(1).after(scene.ensemble.oracle.zxid());
         scene.ensemble.log.stall(scene.id(1));
-        scene.done(scene.at(0).unlock(claim, contender(scene.at(0).lock(claim, 0)).token()));
+        scene.done(scene.at(0)
+                .unlock(claim, contender(scene.at(0).lock(claim, 0)).token()));
 
         CompletableFuture<ServerResponse> late = scene.at(1).lock(claim, 0);
         scene.assertWaits(late);
@@ -176,7 +177,8 @@ class LockCallsTest {
     void releasesOfOtherSessionsAndOtherPathsDoNotMakeARequestLate() {
         LockClaim claim = claim(1).after(scene.ensemble.oracle.zxid());
         for (LockClaim other : List.of(claim(1), SimCalls.claim(claim.session(), "/other", 1))) {
-            scene.done(scene.at(0).unlock(other, contender(scene.at(0).lock(other, 0)).token()));
+            scene.done(scene.at(0)
+                    .unlock(other, contender(scene.at(0).lock(other, 0)).token()));
         }
 
         assertThat(contender(scene.at(1).lock(claim, 0)).isHolder()).isTrue();
@@ -192,7 +194,8 @@ class LockCallsTest {
         scene.ensemble.log.heal(scene.id(1));
 
         assertThat(contender(ahead).isHolder()).isTrue();
-        assertThat(scene.rejection(scene.at(1).lock(claim(1).after(Long.MAX_VALUE), 0)).reason())
+        assertThat(scene.rejection(scene.at(1).lock(claim(1).after(Long.MAX_VALUE), 0))
+                        .reason())
                 .isEqualTo(RejectionReason.BAD_ARGUMENTS);
     }
 
@@ -250,7 +253,8 @@ class LockCallsTest {
     void ofConcurrentContendersWithDifferentPermitsOneRemains() {
         LockClaim two = claim(2);
         LockClaim three = claim(3);
-        List<CompletableFuture<ServerResponse>> calls = List.of(scene.at(1).lock(two, 0), scene.at(2).lock(three, 0));
+        List<CompletableFuture<ServerResponse>> calls =
+                List.of(scene.at(1).lock(two, 0), scene.at(2).lock(three, 0));
 
         assertThat(calls.stream().map(call -> scene.done(call).isRejected())).containsExactlyInAnyOrder(true, false);
         assertThat(scene.children("/lock")).hasSize(1);
@@ -291,6 +295,16 @@ class LockCallsTest {
                     .contains("in use as a semaphore with 2 slots");
         }
         assertThat(contender(scene.at(0).lock(claim(2), 0)).znode().name()).isEqualTo("lock-0000000001");
+    }
+
+    @Test
+    void aRepeatedCallFindsItsContenderWithTheDataOfEitherRelease() {
+        LockClaim claim = new LockClaim(
+                scene.open(), new ZnodePath("/lock"), Recipe.LOCK, LockNote.EXCLUSIVE.withName("host"), Acl.OPEN);
+        Reply.Contender held = contender(scene.at(0).lock(claim.forEarlierMembers(), 0));
+
+        assertThat(claim.forEarlierMembers().creation().data()).asString().isEqualTo("exclusive host");
+        assertThat(contender(scene.at(1).lock(claim, 0))).isEqualTo(held);
     }
 
     @Test

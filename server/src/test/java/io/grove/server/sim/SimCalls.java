@@ -1,8 +1,5 @@
 package io.grove.server.sim;
 
-import io.grove.server.request.Consistency;
-import io.grove.server.request.ReadOptions;
-import io.grove.server.request.Query;
 import io.grove.api.internal.lock.LockNote;
 import io.grove.command.Command;
 import io.grove.server.longpoll.CallContext;
@@ -12,8 +9,11 @@ import io.grove.server.longpoll.PollCall;
 import io.grove.server.longpoll.Recipe;
 import io.grove.server.longpoll.UnlockCall;
 import io.grove.server.pipeline.Proof;
+import io.grove.server.request.Consistency;
 import io.grove.server.request.Credential;
 import io.grove.server.request.OpenSessionParams;
+import io.grove.server.request.Query;
+import io.grove.server.request.ReadOptions;
 import io.grove.server.request.Request;
 import io.grove.server.request.ServerResponse;
 import io.grove.server.watch.Watch;

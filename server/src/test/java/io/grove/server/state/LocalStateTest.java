@@ -67,7 +67,8 @@ class LocalStateTest {
 
     private List<WatchEventType> resync(WatchMode mode) {
         List<WatchEvent> events = new ArrayList<>();
-        state.locked(() -> events.addAll(state.resync(sink, new Watch(1, new ZnodePath("/a"), mode)).events()));
+        state.locked(() -> events.addAll(
+                state.resync(sink, new Watch(1, new ZnodePath("/a"), mode)).events()));
         return events.stream().map(WatchEvent::type).toList();
     }
 }

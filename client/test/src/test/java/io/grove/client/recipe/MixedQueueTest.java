@@ -3,7 +3,6 @@ package io.grove.client.recipe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.grove.client.NodeKind;
 import io.grove.client.Acl;
 import io.grove.client.AclEntry;
 import io.grove.client.AclOptions;
@@ -13,6 +12,7 @@ import io.grove.client.DeleteOptions;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
 import io.grove.client.Identity;
+import io.grove.client.NodeKind;
 import io.grove.client.Permission;
 import io.grove.test.GroveTest;
 import java.time.Duration;

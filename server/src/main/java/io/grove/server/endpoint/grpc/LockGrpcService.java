@@ -42,7 +42,7 @@ final class LockGrpcService extends LockServiceGrpc.LockServiceImplBase {
                 Operation.LOCK,
                 observer,
                 timeoutMs -> {
-                    LockClaim claim = LockMapping.claim(request);
+                    LockClaim claim = claim(request);
                     count(Operation.LOCK, claim.queue());
                     return waits.start(
                             new LockCall(waits.context(timeoutMs), claim, services.ticker()), request.getWait());
@@ -50,6 +50,11 @@ final class LockGrpcService extends LockServiceGrpc.LockServiceImplBase {
                 response -> LockMapping.toProto((Reply.Contender) response.reply())
                         .setHeader(headers.of(response))
                         .build());
+    }
+
+    private LockClaim claim(LockRequest request) {
+        LockClaim claim = LockMapping.claim(request);
+        return services.digests().census().allowsPlainLockValues() ? claim : claim.forEarlierMembers();
     }
 
     @Override
