@@ -1,5 +1,7 @@
 package io.grove.comparison;
 
+import io.grove.server.time.SystemTicker;
+import io.grove.server.time.Ticker;
 import io.grove.api.v1.LockRequest;
 import io.grove.ensemble.Deadline;
 import io.grpc.ManagedChannel;
@@ -27,6 +29,7 @@ import picocli.CommandLine.Option;
 final class HandoverCost implements Callable<Integer> {
     private static final String SECTION = "handovers";
     private static final Rounds ROUNDS = new Rounds(5, Duration.ofSeconds(1), Duration.ofSeconds(3));
+    private static final Ticker CLOCK = new SystemTicker();
     private static final int FEW_WAITERS = 10;
     private static final int SEMAPHORE_PERMITS = 3;
     private static final int SESSION_SECONDS = 60;
@@ -161,10 +164,10 @@ final class HandoverCost implements Callable<Integer> {
         long handOver() {
             Contender holder = holders.remove();
             Contender next = waiters.remove();
-            long beginNanos = System.nanoTime();
+            long beginNanos = CLOCK.nanos();
             CompletableFuture<?> released = holder.session().unlock(path, holder.token());
             next.acquired().join();
-            long nanos = System.nanoTime() - beginNanos;
+            long nanos = CLOCK.nanos() - beginNanos;
             holders.add(next);
             waiters.add(released.thenCompose(done -> enqueue(holder.session())).join());
             return nanos;

@@ -81,7 +81,7 @@ public final class ContenderCreates implements AppliedObserver {
      * Whether the command creates a contender for a unary call. Such a command is sent in a member's internal session,
      * not in the session that owns the znode.
      */
-    private static boolean isUnaryContender(CommandEnvelope envelope) {
+    static boolean isUnaryContender(CommandEnvelope envelope) {
         return isContender(envelope.command())
                 && !((Command.Create) envelope.command()).owner().equals(envelope.sessionId());
     }

@@ -1,5 +1,6 @@
 package io.grove.server.write;
 
+import java.util.stream.Stream;
 import io.grove.command.Batch;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
@@ -44,12 +45,21 @@ public final class StateGate {
     // The log entries that were proposed and have not completed. Guarded by this object.
     private final List<Entry> inFlight = new ArrayList<>();
 
+
+    /**
+     * The entries with lock contenders whose proposals have failed. Each may still be applied, unless a later entry has
+     * been. Guarded by this object.
+     */
+    private final List<Entry> uncertain = new ArrayList<>();
+
+    private long proposals;
     private long nextWarningMs;
 
     /** An entry on its way through the log. */
     private static final class Entry {
         private final Batch batch;
         private final long growthMax;
+        private long number;
 
         private Entry(Batch batch) {
             this.batch = batch;
@@ -82,17 +92,20 @@ public final class StateGate {
         Entry entry = admit(batch);
         CompletableFuture<Void> proposed = log.apply(entry.batch);
         synchronized (this) {
+            entry.number = ++proposals;
             inFlight.add(entry);
         }
-        return proposed.whenComplete((done, failure) -> release(entry));
+        return proposed.whenComplete((done, failure) -> release(entry, failure == null));
     }
 
     private Entry admit(Batch requested) {
         // Read the entries before the state, so that an entry that is released in between is in the state.
         List<Entry> earlier = inFlight();
+        List<Entry> failed = uncertain();
         MachineState state = current.get();
-        Batch evaluated =
-                contenders.evaluated(requested, earlier.stream().flatMap(other -> other.batch.envelopes().stream()));
+        Batch evaluated = contenders.evaluated(
+                requested,
+                Stream.concat(earlier.stream(), failed.stream()).flatMap(other -> other.batch.envelopes().stream()));
         Batch batch = ImpliedPaths.limited(bootstrap.prependedTo(evaluated, state), state.tree(), limit.bytesMax());
         Entry entry = new Entry(batch);
         long bytesMax = state.footprint().bytes() + entry.growthMax;
@@ -119,13 +132,23 @@ public final class StateGate {
         return List.copyOf(inFlight);
     }
 
-    private synchronized void release(Entry entry) {
-        inFlight.remove(entry);
+    private synchronized List<Entry> uncertain() {
+        return List.copyOf(uncertain);
+    }
+
+    private synchronized void release(Entry entry, boolean isApplied) {
+        boolean wasInFlight = inFlight.remove(entry);
+        if (isApplied) {
+            uncertain.removeIf(failed -> failed.number < entry.number);
+        } else if (wasInFlight && entry.batch.envelopes().stream().anyMatch(ContenderCreates::isUnaryContender)) {
+            uncertain.add(entry);
+        }
     }
 
     /** This member no longer leads. */
     synchronized void releaseAll() {
         inFlight.clear();
+        uncertain.clear();
     }
 
     private static MachineState after(MachineState applied, List<Entry> entries) {

@@ -2,6 +2,7 @@ package io.grove.server.write;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.replication.ProposalException;
 import io.grove.command.Batch;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
@@ -108,6 +109,24 @@ class StateGateTest {
         assertThat(LongStream.of(RESERVE, RESERVE + 1, LIMIT / 2, LIMIT / 2 + 1)
                         .map(results -> limit.unacknowledgedMax(new Footprint(LIMIT, 0, 0, 0, results))))
                 .containsExactly(Long.MAX_VALUE, 8L, 8L, 1L);
+    }
+
+    @Test
+    void aContenderWhoseProposalHasFailedRulesOutAnotherUntilALaterEntryIsApplied() {
+        pass(List.of(CommandEnvelope.ofEnsemble(OPEN)));
+        applyAll();
+        Command.Create contender =
+                new Command.Create("/lock-", null, CreateMode.EPHEMERAL_SEQUENTIAL, new SessionId(state.zxid()));
+        CommandEnvelope conditional = envelope(ContenderCreates.conditional(contender, state.zxid()));
+        pass(List.of(conditional));
+        log.remove().applied().completeExceptionally(new ProposalException(ProposalException.Reason.CLOSED, "unknown"));
+
+        pass(List.of(conditional));
+        assertThat(log.getLast().batch().envelopes().get(0).command()).isInstanceOf(Command.Barrier.class);
+        applyAll();
+
+        propose(conditional.command());
+        assertThat(log.getLast().batch().envelopes().get(0).command()).isInstanceOf(Command.Create.class);
     }
 
     @Test
