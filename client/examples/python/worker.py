@@ -7,37 +7,36 @@ It prints a line when it has registered, and when it gets the lock. It exits whe
 """
 
 import argparse
-import http.client
+import contextlib
 import os
 import queue
 import sys
 import threading
 import time
-import urllib.error
 from collections.abc import Callable
 
-from lock import call, hold
+from lock import GroveError, Session, hold
 
 
 def stay_registered(members: list[str], path: str, timeout: float) -> None:
     """Create an ephemeral znode, and renew its session until a call fails."""
-    session = call(members, "SessionService/OpenSession", timeout=f"{timeout:.3f}s")["session"]
+    session = Session(members, f"{timeout:.3f}s")
+    session.open()
     create = {"path": path, "mode": "CREATE_MODE_EPHEMERAL", "createParents": "CREATE_PARENTS_CONTAINER"}
-    call(members, "SessionService/Write", session=session, writeNumber=1, create=create)
+    session.call("SessionService/Write", session=session.credential, writeNumber=1, create=create)
     say(f"registered {path}")
     while True:
-        lease_ms = call(members, "SessionService/Heartbeat", session=session)["leaseMs"]
-        time.sleep(lease_ms / 3000)
+        time.sleep(session.timeout / 4)
+        session.call("SessionService/Heartbeat", session=session.credential)
 
 
 def work_under_lock(members: list[str], path: str, timeout: float) -> None:
-    """Wait for the lock, and keep it until a call fails."""
-    last_token = None
-    for token, until in hold(members, path, f"{timeout:.3f}s"):
-        if token != last_token:
-            say(f"holds {token}")
-            last_token = token
-        time.sleep(max(0, until - time.monotonic()) / 3)  # Simulates work, which must end before the lease does.
+    """Wait for the lock, and keep it until it is lost."""
+    with contextlib.closing(hold(members, path, f"{timeout:.3f}s")) as steps:
+        for step, (token, until) in enumerate(steps):
+            if step == 0:
+                say(f"holds {token}")
+            time.sleep(max(0, until - time.monotonic()) / 4)  # Simulates work, which must end before the lease does.
 
 
 def await_end_of(parent: int) -> None:
@@ -58,10 +57,8 @@ def start(ends: "queue.SimpleQueue[str]", task: Callable[[], None]) -> None:
         reason = "the worker stops"
         try:
             task()
-        except urllib.error.HTTPError as error:
-            reason = f"a call failed: {error.headers.get('trailer-grove-reason', error.reason)}"
-        except (OSError, http.client.HTTPException) as error:
-            reason = f"no member answers: {error}"
+        except GroveError as error:
+            reason = f"a call failed: {error}"
         finally:
             ends.put(reason)
 

@@ -31,7 +31,7 @@ impl Contender {
         self.say("got", &now());
         while !self.is_stopped.load(Ordering::SeqCst) {
             let before = now();
-            self.say(if client.has_lease() { "yes" } else { "no" }, &before);
+            self.say(if client.holds(path) { "yes" } else { "no" }, &before);
             std::thread::sleep(PAUSE);
         }
         Ok(())
@@ -54,8 +54,8 @@ impl Contender {
 
     fn close(&self) {
         if let Some(client) = self.client.get() {
-            // The session may have expired already.
-            let _ = Arc::clone(client).close();
+            // If no member is reachable, the session expires instead.
+            let _ = client.close();
         }
     }
 }
@@ -71,10 +71,7 @@ fn main() {
     for line in std::io::stdin().lines().map_while(|line| line.ok()) {
         match line.split(' ').collect::<Vec<_>>()[..] {
             ["start", id, servers, path, timeout_ms] => {
-                let contender = Arc::new(Contender {
-                    id: id.into(),
-                    ..Default::default()
-                });
+                let contender = Arc::new(Contender { id: id.into(), ..Default::default() });
                 contenders.insert(id.to_string(), contender.clone());
                 let (servers, path) = (servers.to_string(), path.to_string());
                 let timeout_ms = timeout_ms.parse().expect("a timeout");

@@ -1,11 +1,10 @@
 """Holds locks with the Python reference client, which uses only the standard library."""
 
 import contextlib
-import http.client
 import threading
 import time
 
-from lock import hold
+from lock import GroveError, hold
 from protocol import PAUSE, Order, now, say, serve
 
 STEP = 0.3
@@ -37,8 +36,8 @@ class Contender:
                         # The lock is released only after the last report.
                         self._reporter.join()
                         return
-        except (OSError, http.client.HTTPException) as problem:
-            say(order.contender, "over", repr(problem))
+        except GroveError as error:
+            say(order.contender, "over", repr(error))
 
     def _report(self) -> None:
         while not self._stopped.wait(PAUSE):

@@ -49,7 +49,7 @@
         <include>client/examples/*/*.md</include>
         <include>client/examples/*/*.py</include>
         <include>client/examples/*/*.sh</include>
-        <include>client/examples/rust/Cargo.toml</include>
+        <include>client/examples/rust/*.toml</include>
         <include>client/examples/rust/examples/*.rs</include>
         <include>client/examples/rust/src/*.rs</include>
         <include>client/go/examples/service/main.go</include>
