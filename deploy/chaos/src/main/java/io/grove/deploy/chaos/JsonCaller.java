@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /**
  * Makes unary calls over JSON, each at a random member, and repeats them until one has a final response. It also sends
- * concurrent copies, and discards responses as if they were lost. For use by one thread.
+ * concurrent and delayed copies, and discards responses as if they were lost. For use by one thread.
  */
 final class JsonCaller {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -31,6 +31,7 @@ final class JsonCaller {
     private static final int UNAVAILABLE = 503;
     private static final int DUPLICATED_ONE_IN = 4;
     private static final int LOST_ONE_IN = 6;
+    private static final int DELAY_DOUBLINGS = 12;
     private static final Gson GSON = new Gson();
 
     private final HttpClient http = HttpClient.newBuilder()
@@ -44,8 +45,20 @@ final class JsonCaller {
     static final class RejectedException extends Exception {
         private static final long serialVersionUID = 1;
 
-        RejectedException(String reason) {
+        private final transient JsonObject body;
+
+        RejectedException(String reason, JsonObject body) {
             super(reason);
+            this.body = body;
+        }
+
+        /** An entry of the error's metadata. */
+        Optional<String> metadata(String key) {
+            JsonObject debug =
+                    body.getAsJsonArray("details").get(0).getAsJsonObject().getAsJsonObject("debug");
+            return Optional.ofNullable(debug.getAsJsonObject("metadata"))
+                    .map(metadata -> metadata.get(key))
+                    .map(JsonElement::getAsString);
         }
     }
 
@@ -53,9 +66,8 @@ final class JsonCaller {
      * The responses to all copies of a call.
      *
      * @param successes at least one; the last one is the one that the client has received
-     * @param hasStragglers whether a copy got no response, so that a member may still process it
      */
-    record Responses(List<JsonObject> successes, boolean hasStragglers) {
+    record Responses(List<JsonObject> successes) {
         JsonObject last() {
             return successes.get(successes.size() - 1);
         }
@@ -69,13 +81,13 @@ final class JsonCaller {
     /** Makes a call that is safe to repeat. */
     Responses call(String method, Map<String, ?> request) throws RejectedException, InterruptedException {
         List<JsonObject> successes = new ArrayList<>();
-        boolean hasStragglers = false;
         while (true) {
             int before = successes.size();
-            String reason = null;
+            RejectedException rejection = null;
             int copies = random.nextInt(DUPLICATED_ONE_IN) == 0 ? 2 : 1;
-            for (Future<HttpResponse<String>> copy :
-                    Stream.generate(() -> send(method, request)).limit(copies).toList()) {
+            for (Future<HttpResponse<String>> copy : Stream.generate(() -> send(post(method, request)))
+                    .limit(copies)
+                    .toList()) {
                 try {
                     HttpResponse<String> response = copy.get();
                     JsonObject body = JsonParser.parseString(response.body()).getAsJsonObject();
@@ -84,30 +96,45 @@ final class JsonCaller {
                         successes.add(body);
                     } else if (response.statusCode() != UNAVAILABLE
                             && !error.get().equals("OVERLOADED")) {
-                        reason = error.get();
+                        rejection = new RejectedException(error.get(), body);
                     }
                 } catch (ExecutionException noResponse) {
-                    hasStragglers = true;
+                    // The call is repeated unless another copy has got a response.
                 }
             }
-            if (reason != null) {
-                throw new RejectedException(reason);
+            if (rejection != null) {
+                throw rejection;
             }
             if (successes.size() == before) {
                 TimeUnit.MILLISECONDS.sleep(RETRY_PAUSE_MS);
             } else if (random.nextInt(LOST_ONE_IN) > 0) {
-                return new Responses(successes, hasStragglers);
+                return new Responses(successes);
             }
         }
     }
 
-    private CompletableFuture<HttpResponse<String>> send(String method, Map<String, ?> request) {
+    /**
+     * Sends a copy of a request to a random member up to 4 s from now, as a proxy or a paused member might, and ignores
+     * the response. Short delays are as likely as long ones, so copies arrive in every phase of the following calls.
+     */
+    void sendLate(String method, Map<String, ?> request) {
+        HttpRequest post = post(method, request);
+        long delayMs = random.nextLong(2L << random.nextInt(DELAY_DOUBLINGS));
+        CompletableFuture.delayedExecutor(delayMs, TimeUnit.MILLISECONDS).execute(() -> {
+            Future<?> unused = send(post);
+        });
+    }
+
+    private HttpRequest post(String method, Map<String, ?> request) {
         MemberAddress member = members.get(random.nextInt(members.size()));
-        HttpRequest post = HttpRequest.newBuilder(URI.create("http://" + member + "/grove.v1." + method))
+        return HttpRequest.newBuilder(URI.create("http://" + member + "/grove.v1." + method))
                 .timeout(TIMEOUT)
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(GSON.toJson(request)))
                 .build();
+    }
+
+    private CompletableFuture<HttpResponse<String>> send(HttpRequest post) {
         return http.sendAsync(post, HttpResponse.BodyHandlers.ofString());
     }
 

@@ -22,7 +22,8 @@ import java.util.function.ToLongFunction;
 
 /**
  * One session that makes unary calls, and records each as the tree operation that it stands for. The checker therefore
- * finds a duplicate lock queue entry or a repeated write as a change that no request explains. For use by one thread.
+ * finds a repeated write, or a contender that a duplicated or late {@code Lock} request has added, as a change that no
+ * request explains. For use by one thread.
  */
 final class UnarySession {
     private final JsonCaller caller;
@@ -32,61 +33,83 @@ final class UnarySession {
     private final long id;
     private long writeNumber;
     private long contenders;
-    private boolean mayHaveLateContender;
+    private long highestZxid;
 
     /** An entry of this session in a lock's queue. */
-    record Contender(String queue, String value, String znode, long token) {}
+    record Contender(String queue, String value, long afterZxid, String znode, long token) {}
 
     UnarySession(JsonCaller caller, Recorder recorder, String name) throws RejectedException, InterruptedException {
         this.caller = caller;
         this.recorder = recorder;
         this.name = name;
-        credential = caller.call("SessionService/OpenSession", Map.of("timeout", "9s", "clientName", name))
-                .last()
-                .getAsJsonObject("session");
+        long sent = recorder.now();
+        JsonObject opened = caller.call("SessionService/OpenSession", Map.of("timeout", "9s", "clientName", name))
+                .last();
+        credential = opened.getAsJsonObject("session");
         id = credential.get("sessionId").getAsLong();
+        highestZxid = JsonCaller.zxid(opened);
         recorder.lifecycle(name, id, What.OPENED, 0);
-    }
-
-    /**
-     * Whether a duplicate of a {@code Lock} request may still reach the ensemble. If so, the session is closed instead
-     * of unlocking.
-     */
-    boolean mayHaveLateContender() {
-        return mayHaveLateContender;
+        recordLease(sent, opened);
     }
 
     void heartbeat() throws RejectedException, InterruptedException {
         long sent = recorder.now();
-        long leaseMs =
-                call("SessionService/Heartbeat", Map.of()).last().get("leaseMs").getAsLong();
+        try {
+            recordLease(sent, send("SessionService/Heartbeat", Map.of()).last());
+        } catch (RejectedException e) {
+            throw ended("Heartbeat", e);
+        }
+    }
+
+    private void recordLease(long sent, JsonObject response) {
+        long leaseMs = response.get("leaseMs").getAsLong();
         recorder.lifecycle(name, id, What.RENEWED, sent + TimeUnit.MILLISECONDS.toNanos(leaseMs));
     }
 
     /** Enters a lock's queue without waiting for the lock. */
     Contender enqueue(String queue) throws RejectedException, InterruptedException {
-        String value = name + " contender " + ++contenders;
+        // The value is unique, so this acquisition cannot adopt, and thereby hide, a contender of an earlier one.
+        // It begins like a kind of contender, so the data names its kind whether or not all members are upgraded.
+        String value = "exclusive contender " + ++contenders + " of " + name;
         String data = "exclusive " + value;
         Entry.Call entry = recorder.called(
                 name, id, Request.write(Kind.CREATE, queue + "/lock-", data, "EPHEMERAL_SEQUENTIAL", -1));
-        Responses responses = recorded(entry, "LockService/Lock", Map.of("path", queue, "value", value));
-        mayHaveLateContender |= responses.hasStragglers();
-        long token = same(responses, UnarySession::token);
-        String znode = responses.last().get("znode").getAsString();
-        NodeView view = new NodeView(token, token, token, 0, 0, id, 0, data.length());
-        recorder.responded(entry, Outcome.of(token, znode, view, null, List.of()));
-        return new Contender(queue, value, znode, token);
+        long afterZxid = highestZxid;
+        while (true) {
+            try {
+                Responses responses = lock(queue, value, afterZxid, "0s");
+                long token = same(responses, UnarySession::token);
+                String znode = responses.last().get("znode").getAsString();
+                NodeView view = new NodeView(token, token, token, 0, 0, id, 0, data.length());
+                recorder.responded(entry, Outcome.of(token, znode, view, null, List.of()));
+                return new Contender(queue, value, afterZxid, znode, token);
+            } catch (RejectedException e) {
+                // A member that has restored a snapshot does not know the deletions before it.
+                afterZxid = Long.parseLong(e.metadata("after_zxid").orElseThrow(() -> failed(entry, "Lock", e)));
+            }
+        }
     }
 
     /** Waits for a moment, and returns whether the contender holds the lock. */
     boolean await(Contender contender) throws RejectedException, InterruptedException {
-        Responses responses =
-                call("LockService/Lock", Map.of("path", contender.queue(), "value", contender.value(), "wait", "0.3s"));
-        mayHaveLateContender |= responses.hasStragglers();
+        Responses responses;
+        try {
+            responses = lock(contender.queue(), contender.value(), contender.afterZxid(), "0.3s");
+        } catch (RejectedException e) {
+            throw ended("Lock", e);
+        }
         if (same(responses, UnarySession::token) != contender.token()) {
             recorder.trouble(Invariant.APPLIED_ONCE, "Lock has not continued " + contender + ": " + responses);
         }
         return responses.last().has("fencingToken");
+    }
+
+    /** Calls {@code Lock}, and has a copy arrive later: often after {@code Unlock}, or during the next acquisition. */
+    private Responses lock(String queue, String value, long afterZxid, String wait)
+            throws RejectedException, InterruptedException {
+        Map<String, ?> request = Map.of("path", queue, "value", value, "afterZxid", afterZxid, "wait", wait);
+        caller.sendLate("LockService/Lock", inSession(request));
+        return send("LockService/Lock", request);
     }
 
     /** Reads the holders, and then proves by a fenced write that the contender held the lock meanwhile. */
@@ -134,6 +157,18 @@ final class UnarySession {
         recorder.responded(recorder.called(name, id, gone), Outcome.at(zxid));
     }
 
+    /** Repeats the {@code Lock} request of a contender that was unlocked, which must create nothing. */
+    void repeatReleased(Contender contender) throws RejectedException, InterruptedException {
+        try {
+            Responses responses = lock(contender.queue(), contender.value(), contender.afterZxid(), "0s");
+            recorder.trouble(Invariant.APPLIED_ONCE, "a late Lock has revived " + contender + ": " + responses);
+        } catch (RejectedException e) {
+            if (!"NO_NODE".equals(e.getMessage())) {
+                throw ended("Lock", e);
+            }
+        }
+    }
+
     /** Creates a sequential znode, so that applying the write twice would create a second znode. */
     void append(String prefix) throws RejectedException, InterruptedException {
         String data = nextData();
@@ -177,23 +212,36 @@ final class UnarySession {
     private Responses recorded(Entry.Call entry, String method, Map<String, ?> request)
             throws RejectedException, InterruptedException {
         try {
-            return call(method, request);
+            return send(method, request);
         } catch (RejectedException e) {
-            recorder.responded(entry, Outcome.failed(String.valueOf(e.getMessage()), 0));
-            throw e;
+            throw failed(entry, method, e);
         }
     }
 
-    private Responses call(String method, Map<String, ?> request) throws RejectedException, InterruptedException {
+    private Responses send(String method, Map<String, ?> request) throws RejectedException, InterruptedException {
+        Responses responses = caller.call(method, inSession(request));
+        highestZxid = Math.max(highestZxid, JsonCaller.zxid(responses.last()));
+        return responses;
+    }
+
+    private Map<String, ?> inSession(Map<String, ?> request) {
         Map<String, Object> whole = new HashMap<>(request);
         whole.put("session", credential);
-        try {
-            return caller.call(method, whole);
-        } catch (RejectedException e) {
-            checkExpiry(method, e);
-            recorder.lifecycle(name, id, What.EXPIRED, 0);
-            throw e;
-        }
+        return whole;
+    }
+
+    /** Records a rejection as the outcome of a history entry, and as the end of the session. */
+    private RejectedException failed(Entry.Call entry, String method, RejectedException e) {
+        ended(method, e);
+        recorder.responded(entry, Outcome.failed(String.valueOf(e.getMessage()), 0));
+        return e;
+    }
+
+    /** Records the end of the session, which is the only acceptable reason for a rejection. */
+    private RejectedException ended(String method, RejectedException e) {
+        checkExpiry(method, e);
+        recorder.lifecycle(name, id, What.EXPIRED, 0);
+        return e;
     }
 
     private void checkExpiry(String method, RejectedException e) {

@@ -52,7 +52,7 @@ final class UnaryWorker {
     private void runSession(String client) throws JsonCaller.RejectedException, InterruptedException {
         UnarySession session = new UnarySession(caller, recorder, client);
         try {
-            while (!isStopped && !session.mayHaveLateContender()) {
+            while (!isStopped) {
                 session.heartbeat();
                 session.append(space.sequence() + "/u-");
                 useLock(session);
@@ -75,9 +75,8 @@ final class UnaryWorker {
         if (isHeld) {
             session.writeUnder(contender, space.guarded(number));
         }
-        if (!session.mayHaveLateContender()) {
-            session.unlock(contender);
-        }
+        session.unlock(contender);
+        session.repeatReleased(contender);
     }
 
     /** Stops the worker, and waits until its session is closed. */
