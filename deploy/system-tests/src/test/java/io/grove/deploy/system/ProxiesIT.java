@@ -13,11 +13,17 @@ import io.grove.client.recipe.DistributedLock.Held;
 import io.grove.ensemble.EnsembleLayout;
 import io.grove.ensemble.LocalEnsemble;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -27,7 +33,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the manual's proxy configurations, with a client behind each proxy. */
+/** Runs the manual's proxy configurations, with a session and JSON calls through each proxy. */
 @Tag("long")
 @Timeout(600)
 class ProxiesIT {
@@ -42,6 +48,9 @@ class ProxiesIT {
 
     private final List<Process> proxies = new ArrayList<>();
     private final List<GroveClient> clients = new ArrayList<>();
+    private final List<String> jsonAddresses = new ArrayList<>();
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     @AfterEach
     void stop() {
@@ -51,7 +60,7 @@ class ProxiesIT {
     }
 
     @Test
-    void sessionsSurviveLargeWritesIdlingAndReloads() throws Exception {
+    void sessionsAndJsonCallsSurviveLargeWritesIdlingAndReloads() throws Exception {
         EnsembleLayout layout = EnsembleLayout.atFreePorts(directory.resolve("grove"), 3);
         try (LocalEnsemble ensemble = LocalEnsemble.at(layout, Distribution.launcher(), List.of())) {
             ensemble.startAll();
@@ -69,10 +78,15 @@ class ProxiesIT {
             events.clear();
 
             writeLargeValues();
+            String longestPoll = "{\"path\": \"/quiet\", \"fromZxid\": 0, \"wait\": \"60s\"}";
+            List<CompletableFuture<HttpResponse<String>>> polls = jsonAddresses.stream()
+                    .map(address -> post(address, "WatchService/Poll", longestPoll))
+                    .toList();
             await().during(IDLE)
                     .atMost(IDLE.plus(LONG))
                     .until(() -> locks.stream().allMatch(Held::isCertain));
             assertThat(events).as("reconnects").isEmpty();
+            polls.forEach(poll -> assertThat(body(poll)).contains("\"events\":[]"));
 
             reload(nginx, "HUP");
             reload(haproxy, "USR2");
@@ -88,6 +102,23 @@ class ProxiesIT {
                 client.blocking().set("/", new byte[1 << 20]);
             }
         }
+        String set = "{\"path\": \"/\", \"data\": \"%s\"}"
+                .formatted(Base64.getEncoder().encodeToString(new byte[1 << 20]));
+        jsonAddresses.forEach(address ->
+                assertThat(body(post(address, "TreeService/Set", set))).contains("\"stat\""));
+    }
+
+    private CompletableFuture<HttpResponse<String>> post(String address, String method, String json) {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + address + "/grove.v1." + method))
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(json))
+                .build();
+        return http.sendAsync(request, HttpResponse.BodyHandlers.ofString());
+    }
+
+    private static String body(CompletableFuture<HttpResponse<String>> call) {
+        assertThat(call).succeedsWithin(LONG);
+        return call.join().body();
     }
 
     /**
@@ -106,13 +137,16 @@ class ProxiesIT {
 
     private Process startNginx(EnsembleLayout layout) throws IOException {
         String address = freeAddress();
-        StringBuilder paths = new StringBuilder();
+        // If nginx runs as root, its workers cannot write to this test's directory, so request bodies stay in memory.
+        StringBuilder buffers = new StringBuilder("client_body_buffer_size 2m;");
         for (String kind : List.of("client_body", "proxy", "fastcgi", "uwsgi", "scgi")) {
-            paths.append(kind).append("_temp_path ").append(kind).append(";");
+            buffers.append(kind).append("_temp_path ").append(kind).append(";");
         }
-        String around = "daemon off; pid nginx.pid; error_log stderr; events {} http { access_log off; " + paths;
-        Path file =
-                Files.writeString(directory.resolve("nginx.conf"), around + block("nginx", 0, address, layout) + "}");
+        String around = "daemon off; pid nginx.pid; error_log stderr; events {} http { access_log off; " + buffers;
+        String jsonAddress = freeAddress();
+        jsonAddresses.add(jsonAddress);
+        String servers = block("nginx", 0, address, layout) + block("nginx", 1, jsonAddress, layout);
+        Path file = Files.writeString(directory.resolve("nginx.conf"), around + servers + "}");
         return start(address, "nginx", "-p", directory.toString(), "-e", "stderr", "-c", file.toString());
     }
 
@@ -120,6 +154,7 @@ class ProxiesIT {
         String address = freeAddress();
         Files.writeString(
                 directory.resolve("haproxy.cfg"), "global\n maxconn 100\n" + block("haproxy", 0, address, layout));
+        jsonAddresses.add(address);
         return start(address, "haproxy", "-W", "-db", "-f", "haproxy.cfg");
     }
 
@@ -128,6 +163,7 @@ class ProxiesIT {
         String around = "global: {checkNewVersion: false}\nproviders: {file: {filename: dynamic.yaml}}\n";
         Files.writeString(directory.resolve("static.yaml"), around + block("yaml", 0, address, layout));
         Files.writeString(directory.resolve("dynamic.yaml"), block("yaml", 1, address, layout));
+        jsonAddresses.add(address);
         start(address, "traefik", "--configFile=static.yaml");
     }
 
@@ -150,7 +186,7 @@ class ProxiesIT {
                 .toList()
                 .get(index)
                 .group(1)
-                .replace("0.0.0.0:4101", address);
+                .replaceAll("0\\.0\\.0\\.0:\\d+", address);
         List<String> members = List.of(layout.clientAddresses().split(","));
         for (int i = 0; i < members.size(); i++) {
             text = text.replace("grove-" + (i + 1) + ":4101", members.get(i));
