@@ -2,16 +2,20 @@ package io.grove.server.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.api.internal.lock.LockNote;
 import io.grove.command.Command;
 import io.grove.command.Expected;
 import io.grove.command.Result;
 import io.grove.server.longpoll.LockClaim;
+import io.grove.server.longpoll.Recipe;
 import io.grove.server.request.Credential;
 import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply;
 import io.grove.server.request.ServerResponse;
+import io.grove.tree.Acl;
 import io.grove.tree.CreateMode;
 import io.grove.tree.SessionId;
+import io.grove.tree.ZnodePath;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -24,14 +28,15 @@ import java.util.function.Function;
 
 /**
  * A client that acquires a semaphore, writes under it and releases it, using unary calls. It retries each call at any
- * member until it gets a response. It also loses responses, and sends duplicates that are still in flight when it moves
- * on.
+ * member until it gets a response. It also loses responses, sends duplicates that are still in flight when it moves on,
+ * and has copies of {@code Lock} arrive late, even after {@code Unlock}.
  */
 final class SimUnaryClient {
     static final String QUEUE = "/lock";
     static final int PERMITS = 2;
 
     private static final long WAIT_MS = 300;
+    private static final int DELAY_DOUBLINGS = 11;
     private static final Set<RejectionReason> RETRYABLE = EnumSet.of(
             RejectionReason.NO_LEADER,
             RejectionReason.OUTCOME_UNKNOWN,
@@ -44,6 +49,9 @@ final class SimUnaryClient {
     private final SimEnsemble ensemble;
     private final String name;
     private LockClaim claim;
+    private boolean hasContender;
+    private long highestZxid;
+    private long acquisitions;
     private long number;
     private long calls;
     private boolean isQuiet;
@@ -66,23 +74,45 @@ final class SimUnaryClient {
     private void open() {
         call(SimCalls::open, reply -> {
             Reply.SessionOpened opened = (Reply.SessionOpened) reply;
-            claim = SimCalls.claim(new Credential(opened.sessionId(), opened.secret()), QUEUE, PERMITS);
             number = 0;
-            lock();
+            acquire(new Credential(opened.sessionId(), opened.secret()));
         });
+    }
+
+    /** Each acquisition has its own value, by which the test attributes contenders to acquisitions. */
+    private void acquire(Credential session) {
+        LockNote note = new LockNote(PERMITS, name + " " + ++acquisitions);
+        claim = new LockClaim(session, new ZnodePath(QUEUE), Recipe.LOCK, note, Acl.OPEN).after(highestZxid);
+        hasContender = false;
+        lock();
     }
 
     private void lock() {
         LockClaim own = claim;
-        call(
-                at -> at.heartbeat(own.session()),
-                renewed -> call(at -> at.lock(own, WAIT_MS), reply -> {
-                    if (((Reply.Contender) reply).isHolder()) {
-                        write((Reply.Contender) reply);
-                    } else {
-                        lock();
-                    }
-                }));
+        call(at -> at.heartbeat(own.session()), renewed -> {
+            sendLate(own);
+            call(at -> at.lock(own, WAIT_MS), reply -> {
+                hasContender = true;
+                if (((Reply.Contender) reply).isHolder()) {
+                    write((Reply.Contender) reply);
+                } else {
+                    lock();
+                }
+            });
+        });
+    }
+
+    /** Short delays are as likely as long ones, so copies arrive in every phase of the following calls. */
+    private void sendLate(LockClaim late) {
+        int delayMs = ensemble.random.nextInt(2 << ensemble.random.nextInt(DELAY_DOUBLINGS));
+        ensemble.time.schedule(
+                () -> {
+                    SimNode node = ensemble.anyNode();
+                    node.clock().execute(() -> {
+                        CompletableFuture<?> unused = new SimCalls(node).lock(late, WAIT_MS);
+                    });
+                },
+                delayMs);
     }
 
     private void write(Reply.Contender held) {
@@ -108,7 +138,7 @@ final class SimUnaryClient {
             if (isQuiet) {
                 isFinished = true;
             } else {
-                lock();
+                acquire(own.session());
             }
         });
     }
@@ -130,7 +160,7 @@ final class SimUnaryClient {
                 CompletableFuture<?> unused = request.apply(new SimCalls(node))
                         .thenAccept(response -> ensemble.time.execute(() -> {
                             if (!isLost && call == calls) {
-                                onResponse(response.reply(), then);
+                                onResponse(response, then);
                             }
                         }));
             });
@@ -138,10 +168,15 @@ final class SimUnaryClient {
         ensemble.time.schedule(() -> attempt(call, request, then), WAIT_MS + 100);
     }
 
-    private void onResponse(Reply reply, Consumer<Reply> then) {
-        if (!(reply instanceof Reply.Rejection rejection)) {
+    private void onResponse(ServerResponse response, Consumer<Reply> then) {
+        if (!(response.reply() instanceof Reply.Rejection rejection)) {
             calls++;
-            then.accept(reply);
+            highestZxid = Math.max(highestZxid, response.zxid());
+            then.accept(response.reply());
+        } else if (!hasContender && rejection.metadata().containsKey("after_zxid")) {
+            // A member that has restored a snapshot does not know the deletions before it.
+            claim = claim.after(Long.parseLong(rejection.metadata().get("after_zxid")));
+            lock();
         } else if (!RETRYABLE.contains(rejection.reason())) {
             assertThat(rejection.reason()).as(rejection.message()).isEqualTo(RejectionReason.SESSION_EXPIRED);
             open();

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Locks and exactly-once writes under all simulated faults, with lost responses and duplicated requests. */
+/** Locks and exactly-once writes under all simulated faults, with lost responses, and duplicated and late requests. */
 class UnaryClientSimulationTest {
     private static final int SEEDS = Integer.getInteger("unary.seeds", 25);
     private static final int CLIENTS = 5;
@@ -49,10 +49,11 @@ class UnaryClientSimulationTest {
         clients.forEach(SimUnaryClient::quiet);
         ensemble.time.advance(SETTLE_MS);
 
-        assertThat(clients).as("LIVENESS").allMatch(SimUnaryClient::isFinished);
+        Map<String, Long> tokens = new HashMap<>();
         for (long zxid = 1; zxid <= ensemble.oracle.zxid(); zxid++) {
-            checkQueue(ensemble.oracle.at(zxid));
+            checkQueue(ensemble.oracle.at(zxid), tokens);
         }
+        assertThat(clients).as("LIVENESS").allMatch(SimUnaryClient::isFinished);
         ensemble.cores.forEach(core -> {
             assertThat(core.counts().requestsInFlight()).as("NOTHING_LEAKS").isZero();
             assertThat(core.counts().watches()).as("NOTHING_LEAKS").isZero();
@@ -60,13 +61,20 @@ class UnaryClientSimulationTest {
         return checkWrites(ensemble.oracle.state(), clients);
     }
 
-    private static void checkQueue(Applied applied) {
+    /** Checks the queue after one command, and adds the token of each acquisition to those seen before. */
+    private static void checkQueue(Applied applied, Map<String, Long> tokens) {
         Znode queue = applied.next().tree().find(new ZnodePath(SimUnaryClient.QUEUE));
         if (queue == null || applied.changes().isEmpty()) {
             return;
         }
         List<SessionId> owners = new ArrayList<>();
-        queue.children().forEach((name, contender) -> owners.add(contender.owner()));
+        queue.children().forEach((name, contender) -> {
+            owners.add(contender.owner());
+            String acquisition = new String(contender.data(), StandardCharsets.UTF_8);
+            assertThat(tokens.computeIfAbsent(acquisition, first -> contender.czxid()))
+                    .as("ONE_CONTENDER_PER_ACQUISITION")
+                    .isEqualTo(contender.czxid());
+        });
         assertThat(owners).as("ONE_CONTENDER_PER_SESSION").doesNotHaveDuplicates();
         if (applied.result() instanceof Result.Committed) {
             assertThat(owners.indexOf(applied.envelope().sessionId()))
