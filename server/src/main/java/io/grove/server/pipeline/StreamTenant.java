@@ -120,7 +120,7 @@ final class StreamTenant {
             return null;
         }
         Tenant tenant = request instanceof Request.Write write
-                ? tenants.sessions().tenantChangedBy(write.command())
+                ? tenants.sessions().tenantJoinedBy(write.command(), connection.caller())
                 : homeTenantIn(bill);
         if (tenant == null) {
             return null;

@@ -71,7 +71,7 @@ final class TenantCalls {
         if (named == null || session == null || !SecretHash.matches(session.secretHash(), named.secret())) {
             return null;
         }
-        Tenant tenant = tenants.sessions().tenantChangedBy(((Request.Write) request).command());
+        Tenant tenant = tenants.sessions().tenantJoinedBy(((Request.Write) request).command(), caller);
         Reply.Rejection rejection = tenant == null ? null : tenants.sessions().join(session.id(), caller, tenant, bill);
         if (tenant != null && rejection != null) {
             tenants.throttle().countRejection(tenant);

@@ -37,6 +37,8 @@ public final class TenantSessions {
     /** The operations of a multi that change nothing. */
     private static final Set<CommandKind> READS = EnumSet.range(CommandKind.CHECK, CommandKind.READ_CHILDREN);
 
+    private static final Set<CommandKind> CONTENT_READS = EnumSet.of(CommandKind.READ_DATA, CommandKind.READ_CHILDREN);
+
     private final LocalState state;
     private final InternalSession internal;
     private final Throttle throttle;
@@ -71,16 +73,26 @@ public final class TenantSessions {
         return joining.containsKey(id);
     }
 
-    /** The first tenant in which a write changes something; null if there is none. */
-    public @Nullable Tenant tenantChangedBy(Command write) {
+    /**
+     * The tenant that a write assigns its session to: the first in which it changes something, or else the caller's
+     * home tenant if the write reads data there, which the session then stores. Null if there is none.
+     */
+    public @Nullable Tenant tenantJoinedBy(Command write, Caller caller) {
         MachineState current = state.current();
+        Tenant read = null;
         for (Command part : write instanceof Command.Multi multi ? multi.operations() : List.of(write)) {
             Tenant tenant = current.access().tenantAt(part.target());
             if (tenant != null && !READS.contains(part.kind())) {
                 return tenant;
             }
+            if (read == null
+                    && tenant != null
+                    && CONTENT_READS.contains(part.kind())
+                    && tenant.equals(current.accessOf(caller).homeTenant())) {
+                read = tenant;
+            }
         }
-        return null;
+        return read;
     }
 
     /**
