@@ -2554,10 +2554,19 @@ type WriteRequest struct {
 	// The session. It owns the ephemerals that the write creates; `CreateRequest.owner` is not used.
 	Session *SessionCredential `protobuf:"bytes,1,opt,name=session,proto3" json:"session,omitempty"`
 	// 1 for the session's first write, and the next number for each new write, whatever the outcome of the previous one.
-	// A repeated request has the same number, and gets the first result, which is kept for the last 16 numbers (fewer
-	// while the state is above its size limit); after that it fails with DUPLICATE_WRITE. Send one write at a time: a
-	// write that arrives after one with a higher number fails with WRITE_OUT_OF_ORDER, and is never applied. A number
-	// that skips more than 100 others fails in the same way, with `next_write_number` in the metadata.
+	// Send one write at a time: a write that arrives after one with a higher number fails with WRITE_OUT_OF_ORDER, and is
+	// never applied. A number that skips more than 100 others fails in the same way, with `next_write_number` in the
+	// metadata.
+	//
+	// A repeated request has the same number, and gets the first result while that is kept; after that it fails with
+	// DUPLICATE_WRITE. The latest result is always kept. Earlier results are kept for the last 16 numbers as long as they
+	// take at most 32 KiB together, and for fewer numbers while the state is above its size limit, or the results of the
+	// session's tenant are above their share of it.
+	//
+	// A different request with a used number is never applied, and fails with DUPLICATE_WRITE. In two cases a member
+	// detects only another kind of operation, another created path, or other kinds of operations in a commit, and
+	// otherwise returns the first result: if the member has loaded that result from a snapshot, when it restarted or
+	// caught up, or if a member of an earlier release has received the first request.
 	WriteNumber int64 `protobuf:"varint,2,opt,name=write_number,json=writeNumber,proto3" json:"write_number,omitempty"`
 	// The write.
 	//

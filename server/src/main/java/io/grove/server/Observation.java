@@ -43,6 +43,7 @@ final class Observation implements AutoCloseable {
     private final @Nullable Spans spans;
     private final Liveness liveness;
     private @Nullable AdminHttp admin;
+    private Runnable endAudit = () -> {};
     private boolean wasReady;
 
     Observation(GroveConfig config, Ticker ticker) {
@@ -76,7 +77,10 @@ final class Observation implements AutoCloseable {
     AuditedRequests audit(MemberCore core) {
         String self = config.ensemble().self().value();
         if (audit.isEnabled()) {
-            core.observe(new AuditedChanges(self, core::isOwnSession, audit::add));
+            AuditedChanges observer = new AuditedChanges(self, core::isOwnSession, audit);
+            core.observe(observer);
+            core.observeProposals(observer::proposed);
+            endAudit = observer::stopped;
         }
         audit.follow(core::state);
         AuditedRequests requests = new AuditedRequests(audit, self, core::state, ticker);
@@ -139,6 +143,7 @@ final class Observation implements AutoCloseable {
         if (spans != null) {
             spans.close();
         }
+        endAudit.run();
         audit.close();
         auditWriter.closeAndWait();
         auditSearches.close();

@@ -15,6 +15,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * not fsynced, so a power failure loses the last seconds.
  * <p>Thread-safe.
  */
-public final class AuditLog implements AutoCloseable {
+public final class AuditLog implements AuditSink, AutoCloseable {
     private static final int SEARCHES_MAX = 16;
     static final int QUEUE_RECORDS = 50_000;
     private static final long QUEUE_CHARS = 16 << 20;
@@ -45,6 +46,7 @@ public final class AuditLog implements AutoCloseable {
     private final FairWork searches;
     private final AtomicBoolean isBusy = new AtomicBoolean();
     private final AtomicBoolean isWriteScheduled = new AtomicBoolean();
+    private final AtomicLong missed = new AtomicLong();
     private volatile @Nullable Scheduler timer;
 
     /**
@@ -121,11 +123,27 @@ public final class AuditLog implements AutoCloseable {
     }
 
     /** Adds a record. Returns immediately, even if the queue is full. */
+    @Override
     public void add(AuditRecord record) {
         if (isEnabled) {
             queue.add(record);
             scheduleWrite();
         }
+    }
+
+    @Override
+    public AuditProgress storedProgress() {
+        return files.storedProgress();
+    }
+
+    @Override
+    public void advance(AuditProgress progress) {
+        queue.advance(progress);
+    }
+
+    @Override
+    public void countMissed(long records) {
+        missed.addAndGet(records);
     }
 
     /** Schedules a write. Only new records start this timer, so that it does not wake an idle member. */
@@ -148,7 +166,7 @@ public final class AuditLog implements AutoCloseable {
 
     /** How many records were lost. */
     public long lost() {
-        return queue.lost();
+        return queue.lost() + missed.get();
     }
 
     private void writeLater() {

@@ -5,6 +5,7 @@ import io.grove.server.shares.Usage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records that are not on disk yet. When the queue is full, a record is counted and dropped, so that adding never
@@ -18,7 +19,12 @@ final class AuditQueue {
     private final ArrayDeque<AuditRecord> records = new ArrayDeque<>();
     private final Usage counts = new Usage();
     private final Usage chars = new Usage();
+    private final ArrayDeque<Checkpoint> checkpoints = new ArrayDeque<>();
+    private long removed;
     private long lost;
+
+    /** A progress that may be stored once this many records have left the queue. */
+    private record Checkpoint(long records, AuditProgress progress) {}
 
     /**
      * An empty queue.
@@ -41,6 +47,28 @@ final class AuditQueue {
             counts.add(owner, 1);
             chars.add(owner, length);
         }
+    }
+
+    /** Queues a progress behind the records. */
+    synchronized void advance(AuditProgress progress) {
+        long added = removed + records.size();
+        if (!checkpoints.isEmpty() && checkpoints.getLast().records() == added) {
+            checkpoints.removeLast();
+        }
+        checkpoints.addLast(new Checkpoint(added, progress));
+    }
+
+    /** Removes and returns the latest progress whose records have all left the queue; null if there is no new one. */
+    synchronized @Nullable AuditProgress takeProgress() {
+        AuditProgress progress = null;
+        while (!checkpoints.isEmpty() && checkpoints.getFirst().records() <= removed) {
+            progress = checkpoints.removeFirst().progress();
+        }
+        return progress;
+    }
+
+    synchronized boolean hasProgress() {
+        return !checkpoints.isEmpty();
     }
 
     private static Owner owner(AuditRecord record) {
@@ -80,6 +108,7 @@ final class AuditQueue {
 
     /** Removes the oldest records. */
     synchronized void remove(int count) {
+        removed += count;
         for (int i = 0; i < count; i++) {
             AuditRecord record = records.removeFirst();
             Owner owner = owner(record);

@@ -22,6 +22,7 @@ final class AuditWriter {
     private final Ticker ticker;
     private final AuditAppender appender;
     private final AuditQueue queue;
+    private final ProgressFile progressFile;
     private final AuditLines lines = new AuditLines();
 
     private @Nullable AuditRecord newest;
@@ -34,6 +35,7 @@ final class AuditWriter {
         this.directory = directory;
         this.ticker = ticker;
         this.queue = queue;
+        this.progressFile = new ProgressFile(directory);
         this.appender = new AuditAppender(new AuditFiles(directory), limits, ticker);
         this.prunedNanos = ticker.nanos();
     }
@@ -42,9 +44,13 @@ final class AuditWriter {
         return appender;
     }
 
+    AuditProgress storedProgress() {
+        return progressFile.read();
+    }
+
     /** Whether there is something to write or to prune. May be called from any thread. */
     boolean isDue() {
-        return !queue.isEmpty() || ticker.nanos() - prunedNanos > PRUNE_NANOS;
+        return !queue.isEmpty() || queue.hasProgress() || ticker.nanos() - prunedNanos > PRUNE_NANOS;
     }
 
     /** Writes, unless a write failed within the last second. */
@@ -67,7 +73,9 @@ final class AuditWriter {
                 append(batch);
                 queue.remove(batch.size());
                 newest = batch.get(batch.size() - 1);
+                storeProgress();
             }
+            storeProgress();
             reportLost(newest);
             if (isFailing) {
                 isFailing = false;
@@ -79,6 +87,14 @@ final class AuditWriter {
                 isFailing = true;
                 LOG.warn("event=audit_not_written folder={} cause=\"{}\"", directory, e.toString());
             }
+        }
+    }
+
+    /** Stores the progress after its records, so that a crash in between repeats records instead of losing them. */
+    private void storeProgress() throws IOException {
+        AuditProgress progress = queue.takeProgress();
+        if (progress != null) {
+            progressFile.write(progress);
         }
     }
 

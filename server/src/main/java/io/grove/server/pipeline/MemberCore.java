@@ -41,6 +41,7 @@ import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -140,6 +141,11 @@ public final class MemberCore {
     /** Adds an observer of all applied commands. Must be called before the log runs. */
     public void observe(AppliedObserver observer) {
         state.observe(observer);
+    }
+
+    /** Sets the observer of the session writes that this member proposes. It is called under the state lock. */
+    public void observeProposals(Consumer<CommandEnvelope> observer) {
+        writes.forwarder().observe(observer);
     }
 
     /** The listener for changes of leadership; it returns immediately. */

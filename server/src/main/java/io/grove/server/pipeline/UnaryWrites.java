@@ -173,7 +173,7 @@ final class UnaryWrites {
         SessionId id = Objects.requireNonNull(request.owner()).sessionId();
         CompletableFuture<ServerResponse> future = new CompletableFuture<>();
         NumberedWrites.Write write = new NumberedWrites.Write(
-                id, request.number(), loggedCaller(client), command, completing(future, replyTo));
+                id, request.number(), loggedCaller(client), request.command(), command, completing(future, replyTo));
         // Stop resending after half the session timeout: each copy of the write renews the session, so none may be sent
         // long after the client's request.
         Session session = state.current().sessions().find(id);

@@ -7,6 +7,7 @@ import io.grove.server.session.ActivityReport;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /** Sends commands to the leader: to the batcher here when this member leads, otherwise to the other member. */
 public final class Forwarder {
@@ -16,6 +17,7 @@ public final class Forwarder {
     private final Runnable onLost;
     private final BooleanSupplier isAlone;
     private volatile Leadership leadership = Leadership.UNKNOWN;
+    private volatile Consumer<CommandEnvelope> observer = write -> {};
 
     /**
      * A forwarder without a known leader.
@@ -29,6 +31,11 @@ public final class Forwarder {
         this.peers = peers;
         this.onLost = onLost;
         this.isAlone = isAlone;
+    }
+
+    /** Sets the observer of the sent commands that have a session. Their senders hold the state lock. */
+    public void observe(Consumer<CommandEnvelope> newObserver) {
+        observer = newObserver;
     }
 
     public void leadershipChanged(Leadership newLeadership) {
@@ -85,6 +92,18 @@ public final class Forwarder {
 
     /** Sends commands in order; returns false if nothing was sent. */
     boolean send(List<CommandEnvelope> commands) {
+        boolean isSent = sendToLeader(commands);
+        if (isSent) {
+            for (CommandEnvelope command : commands) {
+                if (!command.sessionId().isNone()) {
+                    observer.accept(command);
+                }
+            }
+        }
+        return isSent;
+    }
+
+    private boolean sendToLeader(List<CommandEnvelope> commands) {
         Leadership now = leadership;
         if (now.isReadyHere()) {
             return batcher.submit(commands, onLost);

@@ -7,6 +7,7 @@ import io.grove.command.Explanation;
 import io.grove.command.Result;
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
+import io.grove.replication.MemberId;
 import io.grove.server.state.AppliedObserver;
 import io.grove.server.state.LocalState;
 import io.grove.server.time.Repetition;
@@ -28,7 +29,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A request can be rejected before it reaches the log, and its client cannot know whether that has used the number.
  * So clients always continue with the next number, and the skipped ones are filled with barriers. That also ensures
- * that an abandoned write is never applied after a later one. Guarded by the state lock.
+ * that an abandoned write is never applied after a later one.
+ *
+ * <p>Each copy of a write carries its {@link WriteOrigin}, from which all members learn who audits the write, and which
+ * request has used the number. Guarded by the state lock.
  */
 public final class NumberedWrites implements AppliedObserver {
     /** The most write numbers that one write may skip; each is filled with a barrier (a no-op command). */
@@ -36,16 +40,23 @@ public final class NumberedWrites implements AppliedObserver {
 
     private static final int RESULTS_KEPT = 16;
 
+    private final MemberId self;
     private final LocalState state;
     private final Forwarder forwarder;
     private final StateLimit limit;
+    private final InternalSession internal;
+    private final UsedNumbers used = new UsedNumbers();
     private final Map<SessionId, Set<Write>> pending = new LinkedHashMap<>();
+
+    /** The command that a client has requested, with its checksum. */
+    record Requested(Command command, String checksum) {}
 
     /** A write that waits for its result. Compared by identity. */
     public static final class Write {
         private final SessionId session;
         private final long number;
         private final Caller caller;
+        private final Requested requested;
         private final Command command;
         private final WriteCompletion completion;
         private boolean isSent;
@@ -53,18 +64,35 @@ public final class NumberedWrites implements AppliedObserver {
 
         /**
          * Creates a write. {@code completion} gets the result of the first command that was applied with this write
-         * number.
+         * number, or DUPLICATE_WRITE if that was a different request.
+         *
+         * @param command the command to log: the requested one, or a substitute
          */
-        public Write(SessionId session, long number, Caller caller, Command command, WriteCompletion completion) {
+        public Write(
+                SessionId session,
+                long number,
+                Caller caller,
+                Command requested,
+                Command command,
+                WriteCompletion completion) {
             this.session = session;
             this.number = number;
             this.caller = caller;
+            this.requested = new Requested(requested, WriteOrigin.checksumOf(requested));
             this.command = command;
             this.completion = completion;
         }
     }
 
-    NumberedWrites(LocalState state, Forwarder forwarder, StateLimit limit, Lanes lanes) {
+    NumberedWrites(
+            MemberId self,
+            LocalState state,
+            Forwarder forwarder,
+            StateLimit limit,
+            Lanes lanes,
+            InternalSession internal) {
+        this.self = self;
+        this.internal = internal;
         this.state = state;
         this.forwarder = forwarder;
         this.limit = limit;
@@ -100,13 +128,19 @@ public final class NumberedWrites implements AppliedObserver {
             completeAll(write.session, root, null);
             return;
         }
+        // A process that has no stored audit progress audits only the commands that follow the opening of its session.
+        if (internal.sessionId().isNone()) {
+            write.isSent = false;
+            return;
+        }
+        Caller caller = new WriteOrigin(self.value(), write.requested.checksum()).addedTo(write.caller);
         long kept = Math.min(RESULTS_KEPT, limit.unacknowledgedMax(root.footprint()));
         List<CommandEnvelope> envelopes = new ArrayList<>();
         for (long number = session.lastWriteNumber() + 1; number <= write.number; number++) {
             Command command = number == write.number ? write.command : new Command.Barrier();
             long acknowledged = Math.max(0, number - kept);
-            envelopes.add(new CommandEnvelope(
-                    write.session, session.attachEpoch(), number, acknowledged, write.caller, command));
+            envelopes.add(
+                    new CommandEnvelope(write.session, session.attachEpoch(), number, acknowledged, caller, command));
         }
         write.isSent = envelopes.isEmpty() || forwarder.send(envelopes);
     }
@@ -115,6 +149,7 @@ public final class NumberedWrites implements AppliedObserver {
      * Sends the writes that could not be sent, and periodically resends writes whose loss may not have been reported.
      */
     void tick() {
+        used.prune(state.current());
         for (Write write : all()) {
             if (!write.isSent || Repetition.isDueForWrite(++write.ticksWaited)) {
                 send(write);
@@ -128,6 +163,7 @@ public final class NumberedWrites implements AppliedObserver {
 
     @Override
     public void applied(Applied applied) {
+        used.applied(applied);
         if (!pending.isEmpty()) {
             completeAll(applied.envelope().sessionId(), applied.next(), applied);
         }
@@ -154,13 +190,17 @@ public final class NumberedWrites implements AppliedObserver {
             return false;
         }
         RecordedWrite recorded = session == null ? null : session.window().find(write.number);
-        if (recorded == null) {
-            ErrorCode code = session == null ? ErrorCode.SESSION_EXPIRED : ErrorCode.DUPLICATE_WRITE;
-            recorded = new RecordedWrite(root.zxid(), Result.Failure.of(code, ""));
-        }
         Explanation explanation = current != null && current.envelope().writeNumber() == write.number
                 ? current.explanation()
                 : Explanation.NONE;
+        if (recorded == null) {
+            ErrorCode code = session == null ? ErrorCode.SESSION_EXPIRED : ErrorCode.DUPLICATE_WRITE;
+            recorded = new RecordedWrite(root.zxid(), Result.Failure.of(code, ""));
+        } else if (used.belongsToAnother(write.session, write.number, recorded.result(), write.requested)) {
+            recorded = new RecordedWrite(root.zxid(), Result.Failure.of(ErrorCode.DUPLICATE_WRITE, ""));
+            explanation = Explanation.of(
+                    "write_number " + write.number + " was used for another operation; nothing was done");
+        }
         CommandEnvelope envelope = new CommandEnvelope(write.session, 0, write.number, 0, write.caller, write.command);
         withdraw(write);
         write.completion.applied(

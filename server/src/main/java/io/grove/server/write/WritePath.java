@@ -62,13 +62,18 @@ public final class WritePath {
                         config.get(Settings.BYTES_IN_FLIGHT_MAX)));
         forwarder = new Forwarder(self, batcher, ports.peers(), lanes::commandsLost, isAlone);
         long timeoutMs = internalTimeoutMs(config);
-        internal =
-                new InternalSession(state, "member " + self, timeoutMs, inFlightMax, ports.secrets(), forwarder, lanes);
-        sessionless = new InternalSession(
-                state, "clients of " + self, timeoutMs, inFlightMax, ports.secrets(), forwarder, lanes);
+        List<String> names = internalNames(self.value());
+        internal = new InternalSession(state, names.get(0), timeoutMs, inFlightMax, ports.secrets(), forwarder, lanes);
+        sessionless =
+                new InternalSession(state, names.get(1), timeoutMs, inFlightMax, ports.secrets(), forwarder, lanes);
         barriers = new BarrierGate(internal);
-        numbered = new NumberedWrites(state, forwarder, writeLimits.stateLimit(), lanes);
+        numbered = new NumberedWrites(self, state, forwarder, writeLimits.stateLimit(), lanes, internal);
         state.observe(gate.observer());
+    }
+
+    /** The names of a member's two internal sessions, which are the same in all its processes. */
+    public static List<String> internalNames(String member) {
+        return List.of("member " + member, "clients of " + member);
     }
 
     /** The timeout of a member's own sessions. */

@@ -2,6 +2,7 @@ package io.grove.server.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.collection.PersistentSortedMap;
 import io.grove.server.audit.AuditRecord.Client;
 import io.grove.server.shares.Owner;
 import io.grove.server.sim.SimClock;
@@ -15,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -53,6 +55,34 @@ class AuditLogTest {
                 List.of(path),
                 AuditRecord.OK,
                 "");
+    }
+
+    @Test
+    void theNextProcessFindsTheProgressOfTheStoredRecordsOnly() throws IOException {
+        PersistentSortedMap<SessionId, Long> attached =
+                PersistentSortedMap.<SessionId, Long>empty().plus(new SessionId(31), 2L);
+        AuditLog log = log();
+        assertThat(log.storedProgress()).isEqualTo(AuditProgress.UNKNOWN);
+        log.start(clock);
+        for (long zxid = 1; zxid <= 3; zxid++) {
+            time.advance(200);
+            log.add(record(zxid, "/a"));
+            log.advance(new AuditProgress(zxid, attached, false));
+        }
+
+        AuditProgress afterCrash = log().storedProgress();
+        assertThat(afterCrash.zxid()).isEqualTo(2);
+        assertThat(afterCrash.isComplete()).isFalse();
+        assertThat(afterCrash.attached()).containsExactly(Map.entry(new SessionId(31), 2L));
+
+        Path file = directory().resolve(ProgressFile.NAME);
+        Files.delete(file);
+        log.advance(new AuditProgress(3, attached, true));
+        log.close();
+        assertThat(log().storedProgress()).matches(stored -> stored.zxid() == 3 && stored.isComplete());
+
+        Files.write(file, new byte[3]);
+        assertThat(log().storedProgress()).isEqualTo(AuditProgress.UNKNOWN);
     }
 
     private static List<Long> zxids(AuditPage page) {

@@ -4,49 +4,133 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.command.Command;
 import io.grove.machine.Applied;
+import io.grove.server.audit.AuditProgress;
 import io.grove.server.audit.AuditRecord;
+import io.grove.server.audit.AuditSink;
 import io.grove.server.audit.AuditedChanges;
 import io.grove.server.pipeline.MemberCore;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Checks the audit records against the committed log: every change has exactly one record. */
+/**
+ * Checks the audit records against the committed log: every change of a client has exactly one record, unless a member
+ * has reported that a snapshot skipped it.
+ */
 final class AuditChecker {
-    private final List<AuditRecord> records = new ArrayList<>();
+    private static final Pattern SKIPPED = Pattern.compile("zxids (\\d+) to (\\d+)");
+    private static final long WRITE_MS = 100;
 
-    /** Collects audit records for the changes that a member applies. */
-    void observe(String member, MemberCore core) {
-        core.observe(new AuditedChanges(member, core::isOwnSession, records::add));
+    private final SimTime time;
+    private final Map<String, MemberFiles> files = new TreeMap<>();
+    private final Map<String, AuditedChanges> observers = new TreeMap<>();
+
+    /** One member's audit files, and the queue that a crash loses. */
+    private final class MemberFiles implements AuditSink {
+        private final List<AuditRecord> stored = new ArrayList<>();
+        private final List<AuditRecord> queued = new ArrayList<>();
+        private AuditProgress storedProgress = AuditProgress.UNKNOWN;
+        private AuditProgress queuedProgress = AuditProgress.UNKNOWN;
+        private long nextWriteMs;
+
+        @Override
+        public void add(AuditRecord record) {
+            queued.add(record);
+        }
+
+        @Override
+        public AuditProgress storedProgress() {
+            return storedProgress;
+        }
+
+        @Override
+        public void advance(AuditProgress progress) {
+            queuedProgress = progress;
+            if (time.nowMs() >= nextWriteMs) {
+                write();
+            }
+        }
+
+        private void write() {
+            nextWriteMs = time.nowMs() + WRITE_MS;
+            stored.addAll(queued);
+            queued.clear();
+            storedProgress = queuedProgress;
+        }
+
+        private void dropQueue() {
+            queued.clear();
+            queuedProgress = storedProgress;
+        }
     }
 
-    /**
-     * Checks the records.
-     *
-     * @param isComplete true if no member was killed or installed a snapshot, either of which can lose records
-     */
-    void check(Oracle oracle, boolean isComplete) {
-        Map<Long, Set<String>> membersByZxid = new TreeMap<>();
-        records.forEach(record -> membersByZxid
-                .computeIfAbsent(record.zxid(), first -> new HashSet<>())
-                .add(record.member()));
+    AuditChecker(SimTime time) {
+        this.time = time;
+    }
+
+    /** Collects the audit records of a member's new process. */
+    void observe(String member, MemberCore core) {
+        MemberFiles own = files.computeIfAbsent(member, first -> new MemberFiles());
+        own.dropQueue();
+        AuditedChanges observer = new AuditedChanges(member, core::isOwnSession, own);
+        observers.put(member, observer);
+        core.observe(observer);
+        core.observeProposals(observer::proposed);
+    }
+
+    /** Closes a member's audit log, as a graceful stop does. */
+    void close(String member) {
+        observers.get(member).stopped();
+        files.get(member).write();
+    }
+
+    /** The records of all members, which must all be running. */
+    List<AuditRecord> records() {
+        return files.values().stream()
+                .flatMap(own -> Stream.concat(own.stored.stream(), own.queued.stream()))
+                .toList();
+    }
+
+    /** The records that report lost records. */
+    List<AuditRecord> losses() {
+        return records().stream()
+                .filter(record -> record.operation().equals(AuditRecord.RECORDS_LOST))
+                .toList();
+    }
+
+    /** Checks the records, when all members are running and have applied the whole log. */
+    void check(Oracle oracle) {
+        List<AuditRecord> losses = losses();
+        Map<Long, List<AuditRecord>> byZxid = records().stream()
+                .filter(record -> !losses.contains(record))
+                .collect(Collectors.groupingBy(AuditRecord::zxid));
         for (long zxid = 1; zxid <= oracle.zxid(); zxid++) {
             Applied applied = oracle.at(zxid);
-            Set<String> members = membersByZxid.getOrDefault(zxid, Set.of());
+            List<AuditRecord> records = byZxid.getOrDefault(zxid, List.of());
+            assertThat(records).as("RECORDED_ONCE").doesNotHaveDuplicates();
             if (!applied.envelope().sessionId().isNone()) {
-                assertThat(members).as("RECORDED_ONCE: %s", applied.envelope()).hasSizeLessThanOrEqualTo(1);
+                assertThat(records.stream().map(AuditRecord::member).distinct())
+                        .as("RECORDED_ONCE: %s", applied.envelope())
+                        .hasSizeLessThanOrEqualTo(1);
             }
             // The first member list is published before any member has an internal session, and until then a member
             // records nothing.
             boolean isChange = applied.writeZxid() == zxid
                     && !applied.changes().isEmpty()
                     && !(applied.envelope().command() instanceof Command.PublishConfig);
-            if (isComplete && isChange) {
-                assertThat(members).as("RECORDED: %s", applied.envelope()).isNotEmpty();
+            if (isChange && losses.stream().noneMatch(loss -> covers(loss, applied.writeZxid()))) {
+                assertThat(records).as("RECORDED: %s", applied.envelope()).isNotEmpty();
             }
         }
+    }
+
+    private static boolean covers(AuditRecord loss, long zxid) {
+        Matcher range = SKIPPED.matcher(loss.detail());
+        return range.find() && Long.parseLong(range.group(1)) <= zxid && zxid <= Long.parseLong(range.group(2));
     }
 }

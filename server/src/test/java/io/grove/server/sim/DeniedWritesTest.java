@@ -22,7 +22,6 @@ import io.grove.machine.Denials;
 import io.grove.machine.MachineState;
 import io.grove.machine.StandIn;
 import io.grove.server.audit.AuditRecord;
-import io.grove.server.audit.AuditedChanges;
 import io.grove.server.pipeline.RequestPipeline;
 import io.grove.server.pipeline.SessionStream;
 import io.grove.server.request.ClientKind;
@@ -68,7 +67,6 @@ class DeniedWritesTest {
 
     private final SimEnsemble ensemble = new SimEnsemble(1, new SimBounds(100, 100_000, 10_000));
     private final SimTenants tenants = new SimTenants(ensemble);
-    private final List<AuditRecord> audit = new ArrayList<>();
 
     private static Caller caller(String name) {
         return new Caller(List.of(new Identity(Identity.X509, "CN=" + name)));
@@ -118,7 +116,6 @@ class DeniedWritesTest {
 
     @Test
     void everyEntranceLogsAStandInAndReportsTheOriginalError() {
-        ensemble.cores.get(0).observe(new AuditedChanges("m1", ensemble.cores.get(0)::isOwnSession, audit::add));
         Client grove = new Client(0, ANN, ClientKind.GROVE, null);
         Client zooKeeper = new Client(0, ANN, ClientKind.ZOOKEEPER, null);
 
@@ -134,7 +131,6 @@ class DeniedWritesTest {
 
     @Test
     void administrativeCommandsAndFrozenTenantsAreCovered() {
-        ensemble.cores.get(0).observe(new AuditedChanges("m1", ensemble.cores.get(0)::isOwnSession, audit::add));
         List<AccessEdit> edits = List.of(new AccessEdit.AddRole("b.x"), new AccessEdit.AddRole(BULK));
         Command.ChangeAccess change = new Command.ChangeAccess(edits, OptionalLong.empty());
         List<MoveEdit> moved = List.of(new MoveEdit.RemoveZnode(new ZnodePath("/" + BULK)));
@@ -153,7 +149,6 @@ class DeniedWritesTest {
         MachineState before = ensemble.oracle.state();
         Applied original = CoordinationMachine.apply(before, 0, CommandEnvelope.ofEnsemble(ANN, write));
         Result.Failure failure = (Result.Failure) original.result();
-        audit.clear();
 
         assertThat(send.get()).isEqualTo(Reply.of(original));
 
@@ -161,6 +156,9 @@ class DeniedWritesTest {
                 .as("%s", write)
                 .noneMatch(entry -> entry.contains(BULK))
                 .anyMatch(entry -> entry.contains("rejected,"));
+        List<AuditRecord> audit = ensemble.audit.records().stream()
+                .filter(record -> record.zxid() > before.zxid())
+                .toList();
         assertThat(audit).singleElement().satisfies(record -> {
             assertThat(record.operation()).isEqualTo(Operation.of(write.kind()).label());
             assertThat(record.outcome()).isEqualTo(failure.code().name());

@@ -39,7 +39,7 @@ public final class SimEnsemble {
     final SimPeers peers;
     final SimDigests digests;
     final ExpiryChecker expiries;
-    final AuditChecker audit = new AuditChecker();
+    final AuditChecker audit = new AuditChecker(time);
     final List<MemberId> ids = new ArrayList<>();
     final List<SimNode> nodes = new ArrayList<>();
     final List<MemberCore> cores = new ArrayList<>();

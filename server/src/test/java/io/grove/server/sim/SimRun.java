@@ -112,13 +112,7 @@ final class SimRun {
                 assertThat(core.counts().requestsInFlight()).as("NOTHING_LEAKS").isZero());
         checkSessions();
         checkReaped();
-        ensemble.audit.check(ensemble.oracle, hadNoCrashOrSnapshotInstall());
-    }
-
-    private boolean hadNoCrashOrSnapshotInstall() {
-        return !nemesis.counts().containsKey(Nemesis.Fault.CRASH)
-                && !nemesis.counts().containsKey(Nemesis.Fault.CRASH_ALL)
-                && ensemble.nodes().stream().allMatch(node -> ensemble.restoredZxid(node) == 0);
+        ensemble.audit.check(ensemble.oracle);
     }
 
     /** No session remains for a client that was killed or never learned that its session was opened. */

@@ -410,7 +410,7 @@ public final class SimulatedLog {
                 apply(committed.get(appliedIndex));
                 appliedIndex++;
                 if (random.nextInt(SNAPSHOT_ENTRIES) == 0) {
-                    disks.put(id, new Disk(state, appliedIndex));
+                    takeSnapshot();
                 }
             }
             while (!committedHere.isEmpty() && committedHere.peekFirst().index <= appliedIndex) {
@@ -463,8 +463,12 @@ public final class SimulatedLog {
             return restoredZxid;
         }
 
-        private void installSnapshot() {
+        void installSnapshot() {
             restore(new Disk(oracle.state(), committed.size()));
+            takeSnapshot();
+        }
+
+        void takeSnapshot() {
             disks.put(id, new Disk(state, appliedIndex));
         }
 

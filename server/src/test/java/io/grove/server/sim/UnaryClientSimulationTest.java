@@ -58,6 +58,7 @@ class UnaryClientSimulationTest {
             assertThat(core.counts().requestsInFlight()).as("NOTHING_LEAKS").isZero();
             assertThat(core.counts().watches()).as("NOTHING_LEAKS").isZero();
         });
+        ensemble.audit.check(ensemble.oracle);
         return checkWrites(ensemble.oracle.state(), clients);
     }
 

@@ -3,6 +3,7 @@ package io.grove.server.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.command.Command;
+import io.grove.command.CommandEnvelope;
 import io.grove.command.Result;
 import io.grove.replication.MemberId;
 import io.grove.server.config.Settings;
@@ -10,6 +11,7 @@ import io.grove.server.request.Credential;
 import io.grove.server.request.Reply;
 import io.grove.server.request.ServerResponse;
 import io.grove.tree.Acl;
+import io.grove.tree.Caller;
 import io.grove.tree.CreateMode;
 import io.grove.tree.SessionId;
 import io.grove.tree.Znode;
@@ -75,6 +77,13 @@ final class UnaryScene {
         Reply reply = reply(at(0).write(session, 0, command));
         assertThat(reply).isInstanceOf(Reply.Written.class);
         return ((Reply.Written) reply).result();
+    }
+
+    /** Logs a numbered write as a member of an earlier version proposes it. */
+    void proposeWithoutOrigin(Credential session, long number, Command command) {
+        CommandEnvelope write = new CommandEnvelope(session.sessionId(), 1, number, 0, Caller.ANONYMOUS, command);
+        nodes.get(0).core().peerInbox().commandsReceived(List.of(write), () -> {});
+        ensemble.time.advance(STEP_MS);
     }
 
     List<String> children(String path) {

@@ -170,10 +170,7 @@ final class SessionGrpcService extends SessionServiceGrpc.SessionServiceImplBase
                 timeoutMs -> {
                     Caller caller = Callers.current();
                     Request write = calls.counted(mapping.operation(), mapping.request(), caller);
-                    return services.core()
-                            .pipeline()
-                            .submitUnary(write, caller, Callers.connection(), timeoutMs)
-                            .thenApply(mapping::checked);
+                    return services.core().pipeline().submitUnary(write, caller, Callers.connection(), timeoutMs);
                 },
                 response -> mapping.response(response)
                         .setHeader(headers.of(response))

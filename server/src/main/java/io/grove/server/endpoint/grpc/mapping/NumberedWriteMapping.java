@@ -7,11 +7,8 @@ import io.grove.api.v1.WriteRequest;
 import io.grove.api.v1.WriteResponse;
 import io.grove.server.request.Credential;
 import io.grove.server.request.Operation;
-import io.grove.server.request.RejectionReason;
-import io.grove.server.request.Reply;
 import io.grove.server.request.Request;
 import io.grove.server.request.ServerResponse;
-import java.util.Objects;
 
 /**
  * Converts the messages of {@code SessionService.Write}. Its operations and results have the same field names as those
@@ -54,20 +51,6 @@ public final class NumberedWriteMapping {
             throw RejectedException.badArguments("turn is only for a create request on a session stream");
         }
         return new Request.Write(write.command(), session, null, message.getWriteNumber());
-    }
-
-    /** Rejects a result that belongs to another operation, for which the client used the same write number earlier. */
-    public ServerResponse checked(ServerResponse response) {
-        OperationRow<?, ?, ?> row = Objects.requireNonNull(Operations.of(onStream));
-        if (response.isRejected() || row.result().isInstance(OperationRow.resultIn(response.reply()))) {
-            return response;
-        }
-        return ServerResponse.at(
-                response.zxid(),
-                Reply.Rejection.of(
-                        RejectionReason.DUPLICATE_WRITE,
-                        "write_number " + message.getWriteNumber()
-                                + " was used for another operation; nothing was done"));
     }
 
     public WriteResponse.Builder response(ServerResponse reply) {
