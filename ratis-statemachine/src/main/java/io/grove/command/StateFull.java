@@ -60,8 +60,8 @@ public final class StateFull {
         return Explanation.of(
                         "the ensemble is full: this request would grow the state beyond " + SETTING + ", which is "
                                 + limit
-                                + " bytes, or its tenant beyond its share of that limit. Delete znodes, or give every"
-                                + " member more memory")
+                                + " bytes, or its tenant beyond its share of that limit. Delete znodes, close sessions"
+                                + " whose commits have read much data, or give every member more memory")
                 .with(SETTING_FACT, SETTING)
                 .with("limit", limit);
     }

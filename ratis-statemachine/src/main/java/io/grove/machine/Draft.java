@@ -343,6 +343,9 @@ final class Draft {
     /** Replaces an open session by another version of it with the same recorded writes. */
     void replace(Session old, Session session) {
         sessions = sessions.replace(session);
+        if (!session.tenant().equals(old.tenant())) {
+            footprint = footprint.plus(old, -1).plus(session, 1);
+        }
         contentDigest += StateDigest.session(session) - StateDigest.session(old);
     }
 
@@ -369,7 +372,7 @@ final class Draft {
             contentDigest -= StateDigest.write(session.id(), window.firstNumber() + i, forgotten);
             forgottenBytes += HeapBytes.ofRecorded(forgotten.result());
         }
-        footprint = footprint.plusResults(HeapBytes.ofRecorded(result) - forgottenBytes);
+        footprint = footprint.plusResults(session, HeapBytes.ofRecorded(result) - forgottenBytes);
         releasedBytes += forgottenBytes;
         RecordedWrite write = new RecordedWrite(zxid, result);
         Session after = session.withWindow(window.plus(acknowledged, write));

@@ -1,7 +1,6 @@
 package io.grove.machine;
 
 import io.grove.access.AccessTable;
-import io.grove.session.RecordedWrite;
 import io.grove.session.Session;
 import io.grove.session.SessionTable;
 import io.grove.tree.NodeKind;
@@ -18,11 +17,11 @@ import io.grove.tree.ZnodeTree;
  * @param passing ephemerals and containers, of which locks consist
  * @param parents the tables of children, one for each znode that has children
  * @param sessions open sessions
- * @param results the results that sessions remember until their clients acknowledge them
+ * @param owned the results that sessions remember until their clients acknowledge them
  */
-public record Footprint(long lasting, long passing, long parents, long sessions, long results) {
+public record Footprint(long lasting, long passing, long parents, long sessions, OwnedResults owned) {
     /** No memory. */
-    public static final Footprint NONE = new Footprint(0, 0, 0, 0, 0);
+    public static final Footprint NONE = new Footprint(0, 0, 0, 0, OwnedResults.NONE);
 
     /** The footprint of a whole state. The time is proportional to its size. */
     static Footprint of(ZnodeTree tree, SessionTable sessions, QuotaTable quotas, AccessTable access) {
@@ -47,7 +46,12 @@ public record Footprint(long lasting, long passing, long parents, long sessions,
 
     /** The sum of all parts. */
     public long bytes() {
-        return znodes() + sessions + results;
+        return znodes() + sessions + results();
+    }
+
+    /** The size of all results that sessions remember. */
+    public long results() {
+        return owned.bytes();
     }
 
     /** The sum of the parts that belong to the tree. */
@@ -57,9 +61,7 @@ public record Footprint(long lasting, long passing, long parents, long sessions,
 
     /** This footprint with a znode of this kind and size, or without it if the size is negative. */
     public Footprint plus(NodeKind kind, long bytes) {
-        return isLasting(kind)
-                ? plusLasting(bytes)
-                : new Footprint(lasting, passing + bytes, parents, sessions, results);
+        return isLasting(kind) ? plusLasting(bytes) : new Footprint(lasting, passing + bytes, parents, sessions, owned);
     }
 
     /** Whether znodes of this kind are counted in {@code lasting}: all but ephemerals and containers. */
@@ -69,30 +71,24 @@ public record Footprint(long lasting, long passing, long parents, long sessions,
 
     /** This footprint with this number of further znodes that have children. */
     public Footprint plusParents(int count) {
-        return count == 0
-                ? this
-                : new Footprint(lasting, passing, parents + count * HeapBytes.PARENT, sessions, results);
+        return count == 0 ? this : new Footprint(lasting, passing, parents + count * HeapBytes.PARENT, sessions, owned);
     }
 
     /** Adds (sign 1) or removes (sign -1) a session with its results. */
     Footprint plus(Session session, int sign) {
-        long resultBytes = 0;
-        for (RecordedWrite write : session.window().recorded().toList()) {
-            resultBytes += HeapBytes.ofRecorded(write.result());
-        }
         return new Footprint(
                 lasting,
                 passing,
                 parents,
                 sessions + sign * HeapBytes.ofSession(session.terms()),
-                results + sign * resultBytes);
+                owned.plus(session, sign * HeapBytes.ofResults(session)));
     }
 
     Footprint plusLasting(long bytes) {
-        return bytes == 0 ? this : new Footprint(lasting + bytes, passing, parents, sessions, results);
+        return bytes == 0 ? this : new Footprint(lasting + bytes, passing, parents, sessions, owned);
     }
 
-    Footprint plusResults(long bytes) {
-        return bytes == 0 ? this : new Footprint(lasting, passing, parents, sessions, results + bytes);
+    Footprint plusResults(Session session, long bytes) {
+        return bytes == 0 ? this : new Footprint(lasting, passing, parents, sessions, owned.plus(session, bytes));
     }
 }

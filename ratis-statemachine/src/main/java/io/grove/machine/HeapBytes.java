@@ -6,6 +6,8 @@ import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.command.MoveEdit;
 import io.grove.command.Result;
+import io.grove.session.RecordedWrite;
+import io.grove.session.Session;
 import io.grove.tree.Acl;
 import io.grove.tree.AclEntry;
 import io.grove.tree.Caller;
@@ -117,6 +119,15 @@ public final class HeapBytes {
         long bytes = SESSION + ofText(terms.clientName(), 0);
         for (Map.Entry<String, String> label : terms.labels().entrySet()) {
             bytes += LIST_ENTRY + ofText(label.getKey(), 0) + ofText(label.getValue(), 0);
+        }
+        return bytes;
+    }
+
+    /** All results that a session remembers. */
+    public static long ofResults(Session session) {
+        long bytes = 0;
+        for (RecordedWrite write : session.window().recorded().toList()) {
+            bytes += ofRecorded(write.result());
         }
         return bytes;
     }

@@ -4,6 +4,7 @@ import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.command.Result;
 import io.grove.machine.Applied;
+import io.grove.machine.HeapBytes;
 import io.grove.machine.MachineState;
 import io.grove.server.session.SecretHash;
 import io.grove.server.session.SecretSource;
@@ -38,6 +39,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Guarded by the state lock.
  */
 public final class InternalSession {
+    /** The size of the results that an idle session may keep. */
+    private static final long IDLE_RESULTS_BYTES = 32 << 10;
+
     private final LocalState state;
     /** The session name, by which a member recognizes its earlier sessions. */
     private final String name;
@@ -160,6 +164,18 @@ public final class InternalSession {
             isOpeningSent = !Repetition.isDue(ticksSinceOpening);
         }
         flush();
+        releaseResults();
+    }
+
+    /** Only a later write releases results, so a barrier follows a burst of writes that has left large ones. */
+    private void releaseResults() {
+        Session session = state.current().sessions().find(sessionId);
+        if (session != null
+                && numbered.isEmpty()
+                && forwarder.hasTarget()
+                && HeapBytes.ofResults(session) > IDLE_RESULTS_BYTES) {
+            submit(new Write(Caller.ENSEMBLE, new Command.Barrier(), applied -> {}, () -> {}));
+        }
     }
 
     /** Opens the session if there is none, and sends the waiting writes. */

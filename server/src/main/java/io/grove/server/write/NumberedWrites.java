@@ -6,6 +6,7 @@ import io.grove.command.ErrorCode;
 import io.grove.command.Explanation;
 import io.grove.command.Result;
 import io.grove.machine.Applied;
+import io.grove.machine.HeapBytes;
 import io.grove.machine.MachineState;
 import io.grove.replication.MemberId;
 import io.grove.server.state.AppliedObserver;
@@ -13,6 +14,7 @@ import io.grove.server.state.LocalState;
 import io.grove.server.time.Repetition;
 import io.grove.session.RecordedWrite;
 import io.grove.session.Session;
+import io.grove.session.WriteWindow;
 import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
 import java.util.ArrayList;
@@ -39,6 +41,9 @@ public final class NumberedWrites implements AppliedObserver {
     public static final int SKIPPED_MAX = 100;
 
     private static final int RESULTS_KEPT = 16;
+
+    /** The size limit of the results that a session keeps in addition to its latest one. */
+    private static final long EARLIER_RESULTS_BYTES = 32 << 10;
 
     private final MemberId self;
     private final LocalState state;
@@ -134,15 +139,31 @@ public final class NumberedWrites implements AppliedObserver {
             return;
         }
         Caller caller = new WriteOrigin(self.value(), write.requested.checksum()).addedTo(write.caller);
-        long kept = Math.min(RESULTS_KEPT, limit.unacknowledgedMax(root.footprint()));
+        long kept = Math.min(RESULTS_KEPT, limit.unacknowledgedMax(root, session));
+        long tooLarge = lastBeyondSize(session.window());
         List<CommandEnvelope> envelopes = new ArrayList<>();
         for (long number = session.lastWriteNumber() + 1; number <= write.number; number++) {
             Command command = number == write.number ? write.command : new Command.Barrier();
-            long acknowledged = Math.max(0, number - kept);
+            long acknowledged = Math.max(tooLarge, number - kept);
             envelopes.add(
                     new CommandEnvelope(write.session, session.attachEpoch(), number, acknowledged, caller, command));
         }
         write.isSent = envelopes.isEmpty() || forwarder.send(envelopes);
+    }
+
+    /**
+     * The number up to which the next write must release results, so that the remaining ones are small; 0 if they all
+     * are. A client that sends the next number no longer waits for them.
+     */
+    private static long lastBeyondSize(WriteWindow window) {
+        long bytes = 0;
+        for (int i = window.recorded().size() - 1; i >= 0; i--) {
+            bytes += HeapBytes.ofRecorded(window.recorded().get(i).result());
+            if (bytes > EARLIER_RESULTS_BYTES) {
+                return window.firstNumber() + i;
+            }
+        }
+        return 0;
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.grove.server.write;
 
-import java.util.stream.Stream;
 import io.grove.command.Batch;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,7 +44,6 @@ public final class StateGate {
 
     // The log entries that were proposed and have not completed. Guarded by this object.
     private final List<Entry> inFlight = new ArrayList<>();
-
 
     /**
      * The entries with lock contenders whose proposals have failed. Each may still be applied, unless a later entry has
@@ -108,13 +107,23 @@ public final class StateGate {
                 Stream.concat(earlier.stream(), failed.stream()).flatMap(other -> other.batch.envelopes().stream()));
         Batch batch = ImpliedPaths.limited(bootstrap.prependedTo(evaluated, state), state.tree(), limit.bytesMax());
         Entry entry = new Entry(batch);
-        long bytesMax = state.footprint().bytes() + entry.growthMax;
+        long growthMax = entry.growthMax;
         for (Entry other : earlier) {
-            bytesMax += other.growthMax;
+            growthMax += other.growthMax;
         }
-        boolean isNear =
-                limit.mayReject(state, bytesMax) && batch.envelopes().stream().anyMatch(StateGate::mayBeRejected);
-        return isNear || needsTrial(batch) ? new Entry(tried(after(state, earlier), batch)) : entry;
+        return isNearLimit(state, growthMax, batch) || needsTrial(batch)
+                ? new Entry(tried(after(state, earlier), batch))
+                : entry;
+    }
+
+    private boolean isNearLimit(MachineState state, long growthMax, Batch batch) {
+        boolean isNear = limit.mayReject(state, state.footprint().bytes() + growthMax);
+        for (CommandEnvelope envelope : batch.envelopes()) {
+            if ((isNear || limit.mayExceedShare(state, growthMax, envelope)) && mayBeRejected(envelope)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean needsTrial(Batch batch) {

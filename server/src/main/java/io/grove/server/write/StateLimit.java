@@ -1,10 +1,12 @@
 package io.grove.server.write;
 
 import io.grove.command.Change;
+import io.grove.command.CommandEnvelope;
 import io.grove.machine.Applied;
 import io.grove.machine.Footprint;
 import io.grove.machine.HeapBytes;
 import io.grove.machine.MachineState;
+import io.grove.session.Session;
 import java.util.Objects;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -15,7 +17,13 @@ import java.util.stream.Stream;
  * have a reserve, so that clients can still connect, lock and delete. Such a part may grow while it is itself within
  * its reserve, even if the state is far above the limit, or while the whole state is within the limit plus the reserves
  * up to and including that part's. So writes take the state no further than five reserves beyond the limit, apart from
- * a few small results for each session. Thread-safe.
+ * a few small results for each session.
+ *
+ * <p>In an ensemble with tenants, remembered results must not take the space of other tenants' znodes. They cannot
+ * count towards a tenant's byte limit, because that would change the results of logged commands, and would reject the
+ * writes of a tenant whose sessions only read its data. So the results of each {@linkplain
+ * io.grove.machine.OwnedResults owner} have a share of the free space. Beyond it, a write cannot add a large result,
+ * and the owner's sessions keep only a few small ones. Thread-safe.
  */
 public final class StateLimit {
     /**
@@ -33,6 +41,9 @@ public final class StateLimit {
 
     /** A tenant may grow until it holds this multiple of the free space. */
     private static final int TENANT_TIMES_FREE_MAX = 8;
+
+    /** An owner's results may grow until the free space is this multiple of them. */
+    private static final int FREE_TIMES_SHARE = 3;
 
     private final long ownBytesMax;
     private volatile LongSupplier othersBytesMax = () -> Long.MAX_VALUE;
@@ -54,13 +65,16 @@ public final class StateLimit {
     /** Whether the limit allows a command, given the result of its trial run. */
     boolean allows(Footprint before, Applied trial) {
         Footprint after = trial.next().footprint();
-        if (after.bytes() <= bytesMax()) {
-            return after.lasting() <= before.lasting() || isWithinShare(trial);
-        }
         long znodeGrowth = after.znodes() - before.znodes();
         // Results that the command acknowledges are not credited against its own result, which could otherwise grow
         // with each write.
         long resultGrowth = HeapBytes.ofRecorded(trial.result()) + Math.min(0, znodeGrowth);
+        if (resultGrowth > SMALL_RESULT_BYTES && growsResultsBeyondShare(before, trial)) {
+            return false;
+        }
+        if (after.bytes() <= bytesMax()) {
+            return after.lasting() <= before.lasting() || isWithinShare(trial);
+        }
         return after.lasting() <= before.lasting()
                 && !createsLasting(trial)
                 && (resultGrowth <= SMALL_RESULT_BYTES || mayResultsGrow(after))
@@ -71,6 +85,31 @@ public final class StateLimit {
     /** Whether {@link #allows} could reject a write after which the state has at most this size. */
     boolean mayReject(MachineState state, long bytes) {
         return bytes > bytesMax() - (state.access().tenants().isEmpty() ? 0 : bytesMax() / (TENANT_TIMES_FREE_MAX + 1));
+    }
+
+    /**
+     * Whether {@link #allows} could reject this write because of a share, if the state grows by at most this size up to
+     * and including the write.
+     */
+    boolean mayExceedShare(MachineState state, long growthMax, CommandEnvelope write) {
+        Footprint now = state.footprint();
+        return now.results() + growthMax > shareBytes(state, now.bytes() + growthMax)
+                && HeapBytes.growthMax(write) - HeapBytes.contentMax(write) > SMALL_RESULT_BYTES;
+    }
+
+    private boolean growsResultsBeyondShare(Footprint before, Applied trial) {
+        Footprint after = trial.next().footprint();
+        Session session = trial.next().sessions().find(trial.envelope().sessionId());
+        return session != null
+                && after.results() > before.results()
+                && after.owned().bytesOfOwner(session) > shareBytes(trial.next(), after.bytes());
+    }
+
+    /** The share of one owner when the state has this size. It does not shrink to nothing in a full state. */
+    private long shareBytes(MachineState state, long bytes) {
+        return state.access().tenants().isEmpty()
+                ? Long.MAX_VALUE
+                : Math.max(bytesMax() - bytes, reserveBytes()) / FREE_TIMES_SHARE;
     }
 
     /**
@@ -104,11 +143,16 @@ public final class StateLimit {
      * The number of writes that a session may have without an acknowledgement. Even a rejected write leaves a result,
      * so very many sessions with a few each would fill the heap.
      */
-    long unacknowledgedMax(Footprint footprint) {
-        if (mayResultsGrow(footprint)) {
+    long unacknowledgedMax(MachineState state, Session session) {
+        Footprint footprint = state.footprint();
+        long owned = footprint.owned().bytesOfOwner(session);
+        long share = shareBytes(state, footprint.bytes());
+        boolean isFull = !mayResultsGrow(footprint);
+        if (!isFull && owned <= share) {
             return Long.MAX_VALUE;
         }
-        return footprint.results() > bytesMax() / 2 ? 1 : UNACKNOWLEDGED_MAX_WHEN_FULL;
+        boolean isFarBeyond = (isFull && footprint.results() > bytesMax() / 2) || owned / 2 > share;
+        return isFarBeyond ? 1 : UNACKNOWLEDGED_MAX_WHEN_FULL;
     }
 
     /**
@@ -119,8 +163,11 @@ public final class StateLimit {
     }
 
     private boolean mayGrow(Footprint whole, long partBytes, int reserves) {
-        long bytesMax = bytesMax();
-        long reserve = Math.max(RESERVE_BYTES_MIN, bytesMax / RESERVES_IN_LIMIT);
-        return partBytes <= reserve || whole.bytes() <= bytesMax + reserves * reserve;
+        long reserve = reserveBytes();
+        return partBytes <= reserve || whole.bytes() <= bytesMax() + reserves * reserve;
+    }
+
+    private long reserveBytes() {
+        return Math.max(RESERVE_BYTES_MIN, bytesMax() / RESERVES_IN_LIMIT);
     }
 }

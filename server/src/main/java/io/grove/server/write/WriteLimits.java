@@ -24,16 +24,20 @@ public record WriteLimits(int writesInFlightMax, StateLimit stateLimit) {
                     "the stream has " + lane.writes() + " writes in flight, which is the limit",
                     RETRY_AFTER_MS);
         }
-        long unacknowledgedMax = stateLimit.unacknowledgedMax(state.footprint());
+        Session session = state.sessions().find(lane.sessionId());
+        if (session == null) {
+            return null;
+        }
+        long unacknowledgedMax = stateLimit.unacknowledgedMax(state, session);
         if (writeNumber - lane.acknowledged() > unacknowledgedMax) {
             return Reply.Rejection.overloaded(
                     Overload.UNACKNOWLEDGED,
-                    "the state exceeds state.bytes.max, so a session may have only " + unacknowledgedMax
+                    "the state exceeds state.bytes.max, or stored write results exceed their tenant's share of it, so a"
+                            + " session may have only " + unacknowledgedMax
                             + " writes with unacknowledged responses",
                     RETRY_AFTER_MS);
         }
-        Session session = state.sessions().find(lane.sessionId());
-        int kept = session == null ? 0 : session.window().recorded().size();
+        int kept = session.window().recorded().size();
         return kept >= UNACKNOWLEDGED_FACTOR * writesInFlightMax
                 ? Reply.Rejection.overloaded(
                         Overload.UNACKNOWLEDGED,

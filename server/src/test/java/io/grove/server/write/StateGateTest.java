@@ -2,7 +2,6 @@ package io.grove.server.write;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grove.replication.ProposalException;
 import io.grove.command.Batch;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
@@ -13,7 +12,10 @@ import io.grove.machine.CoordinationMachine;
 import io.grove.machine.Footprint;
 import io.grove.machine.HeapBytes;
 import io.grove.machine.MachineState;
+import io.grove.machine.OwnedResults;
+import io.grove.replication.ProposalException;
 import io.grove.server.request.Reply;
+import io.grove.session.Session;
 import io.grove.testing.States;
 import io.grove.tree.Acl;
 import io.grove.tree.Caller;
@@ -106,9 +108,16 @@ class StateGateTest {
 
     @Test
     void unacknowledgedResultLimitShrinksAsStoredResultsGrow() {
+        Session session = state.sessions().find(SESSION);
         assertThat(LongStream.of(RESERVE, RESERVE + 1, LIMIT / 2, LIMIT / 2 + 1)
-                        .map(results -> limit.unacknowledgedMax(new Footprint(LIMIT, 0, 0, 0, results))))
+                        .mapToObj(results -> new Footprint(LIMIT, 0, 0, 0, OwnedResults.NONE.plus(session, results)))
+                        .map(footprint -> limit.unacknowledgedMax(withFootprint(footprint), session)))
                 .containsExactly(Long.MAX_VALUE, 8L, 8L, 1L);
+    }
+
+    private MachineState withFootprint(Footprint footprint) {
+        return new MachineState(
+                state.tree(), state.sessions(), state.quotas(), state.access(), 0, 0, 0, 1, state.move(), footprint);
     }
 
     @Test
