@@ -3,10 +3,13 @@ package io.grove.machine;
 import io.grove.command.Change;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
+import io.grove.command.ErrorCode;
 import io.grove.command.Explanation;
 import io.grove.command.Result;
 import io.grove.tree.ZnodePath;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,9 +32,21 @@ public record Applied(
         List<Change> changes,
         Explanation explanation,
         long releasedBytes) {
+    private static final Set<ErrorCode> DELIVERY_ERRORS =
+            EnumSet.of(ErrorCode.SESSION_MOVED, ErrorCode.DUPLICATE_WRITE, ErrorCode.WRITE_OUT_OF_ORDER);
+
     /** Copies the list. */
     public Applied {
         changes = List.copyOf(changes);
+    }
+
+    /**
+     * Whether this is the command's first execution. A duplicate returns the first result, and a command with a
+     * delivery error is resent.
+     */
+    public boolean isFirstExecution() {
+        return writeZxid == next.zxid()
+                && !(result instanceof Result.Failure failure && DELIVERY_ERRORS.contains(failure.code()));
     }
 
     /** Whether the command was a step of a move from ZooKeeper, which changes the tree without events. */

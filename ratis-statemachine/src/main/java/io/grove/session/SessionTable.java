@@ -66,6 +66,12 @@ public final class SessionTable implements Iterable<Session> {
         return sessions.get(id);
     }
 
+    /** Whether a session is open, and has applied the write with this number. No write has the number 0. */
+    public boolean hasApplied(SessionId id, long writeNumber) {
+        Session session = writeNumber > 0 ? find(id) : null;
+        return session != null && writeNumber <= session.lastWriteNumber();
+    }
+
     /** Number of open sessions. */
     public int size() {
         return sessions.size();

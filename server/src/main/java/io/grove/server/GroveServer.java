@@ -159,8 +159,7 @@ public final class GroveServer implements AutoCloseable {
         GroveConfig.Tls files = config.clientTls();
         tls = files == null ? null : new EndpointTls(files, certificates);
         endpoints = new ClientEndpoints(services, peers.calls(), tls, connectionsMax);
-        new MemberGauges(replication.core())
-                .register(observation.meters(), replication, endpoints.grpc(), certificates);
+        new MemberGauges(replication.core()).register(observation.meters(), replication, certificates);
         MemberGauges.registerEnsemble(observation.meters(), config, replication.membership(), skew);
         MemberGauges.registerChecks(observation.meters(), checks);
     }

@@ -8,7 +8,6 @@ import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
 import io.grove.server.config.SourceCommit;
 import io.grove.server.digest.DigestExchange;
-import io.grove.server.endpoint.grpc.GrpcEndpoint;
 import io.grove.server.members.Description;
 import io.grove.server.metrics.ServerMeter;
 import io.grove.server.metrics.ServerMeters;
@@ -77,8 +76,7 @@ final class MemberGauges {
                 (name, age) -> meters.gauge(ServerMeter.ISSUER_KEYS_AGE, Tags.of("issuer", name), age::getAsDouble));
     }
 
-    void register(
-            ServerMeters meters, Replication replication, GrpcEndpoint grpcEndpoint, CertificateMonitor certificates) {
+    void register(ServerMeters meters, Replication replication, CertificateMonitor certificates) {
         ReplicatedLog log = replication.log();
         Readiness readiness = replication.readiness();
         DigestExchange digests = replication.digests();
@@ -99,7 +97,7 @@ final class MemberGauges {
         count(meters, ServerMeter.HISTORY_STATES, CoreCounts::historyStates);
         count(meters, ServerMeter.HISTORY_STATES_BYTES, CoreCounts::historyStatesBytes);
         count(meters, ServerMeter.PINNED_STATES, CoreCounts::pinnedStates);
-        meters.gauge(ServerMeter.WATCH_STREAMS, grpcEndpoint::watchStreamCount);
+        meters.gauge(ServerMeter.WATCH_STREAMS, core.pipeline()::watchStreamCount);
         meters.gauge(ServerMeter.SESSIONS, () -> core.state().sessions().clientCount());
         meters.gauge(ServerMeter.EXPIRY_DELAYED, () -> core.isExpiryDelayed() ? 1 : 0);
         meters.gauge(ServerMeter.ZNODES, () -> core.state().tree().znodeCount());

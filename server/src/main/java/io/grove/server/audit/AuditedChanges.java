@@ -3,7 +3,6 @@ package io.grove.server.audit;
 import io.grove.collection.PersistentSortedMap;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
-import io.grove.command.ErrorCode;
 import io.grove.command.Result;
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
@@ -36,10 +35,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe.
  */
 public final class AuditedChanges implements AppliedObserver {
-    /** Delivery errors, after which the command is resent. */
-    private static final Set<ErrorCode> ON_THE_WAY =
-            Set.of(ErrorCode.SESSION_MOVED, ErrorCode.DUPLICATE_WRITE, ErrorCode.WRITE_OUT_OF_ORDER);
-
     private final String member;
     private final Set<String> internalNames;
     private final Predicate<SessionId> isOwn;
@@ -102,7 +97,7 @@ public final class AuditedChanges implements AppliedObserver {
         if (!isCurrent && before.zxid() <= auditedZxid) {
             return;
         }
-        if (!(applied.envelope().command() instanceof Command.Barrier) && isFirst(applied)) {
+        if (!(applied.envelope().command() instanceof Command.Barrier) && applied.isFirstExecution()) {
             boolean isOurs = isOurs(previous, applied.envelope());
             follow(applied, isOurs);
             if (isOurs) {
@@ -110,12 +105,6 @@ public final class AuditedChanges implements AppliedObserver {
             }
         }
         advance();
-    }
-
-    /** Whether this is the command's first execution. A duplicate returns the first result, which may be outdated. */
-    private static boolean isFirst(Applied applied) {
-        return applied.writeZxid() == applied.next().zxid()
-                && !(applied.result() instanceof Result.Failure failure && ON_THE_WAY.contains(failure.code()));
     }
 
     private boolean isOurs(MachineState previous, CommandEnvelope envelope) {

@@ -21,6 +21,7 @@ import io.grpc.Attributes;
 import io.grpc.netty.shaded.io.netty.channel.EventLoop;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -132,7 +133,11 @@ final class ConsoleService implements HttpService, AutoCloseable {
         }
         return isCall
                 ? calls.begin(gate.asClient(request, login), connection, loop, guarded)
-                : new PageExchange(route.page(), new Visit(request, connection, loop, login, ""), rejections, guarded);
+                : new PageExchange(
+                        route.page(),
+                        new Visit(request, connection, loop, login, new CompletableFuture<>(), ""),
+                        rejections,
+                        guarded);
     }
 
     /** Returns the rejection of a request, or null if the request is served. A null route means an API call. */

@@ -63,6 +63,12 @@ final class LiveCall implements MemberStream.Receiver, LiveCallSlots.Holder {
         }
     }
 
+    /** Cancels the call, whose browser has closed the connection. */
+    void abandon() {
+        stop();
+        feed.reject(new Rejections(calls).busy(visit.request(), "the connection was closed before the first event"));
+    }
+
     /** Sends an event, see {@link EventFeed#send}. */
     void send(String name, String id, ByteString json) {
         feed.send(name, id, json);

@@ -53,6 +53,11 @@ final class MemberCalls {
         return clients.caller(connection, null).with(proven);
     }
 
+    /** The zxid that this member has reached. */
+    long zxid() {
+        return services.core().state().zxid();
+    }
+
     /** Whether a login's token has expired, or its secret was removed. */
     boolean hasLapsed(Login login) {
         return services.core().credentials().remainingMs(login.proof()) <= 0

@@ -74,8 +74,14 @@ final class PageExchange implements HttpExchange {
     }
 
     @Override
+    public void stopWaiting() {
+        visit.departure().complete(null);
+    }
+
+    @Override
     public void end() {
         hasResponded = true;
+        visit.departure().complete(null);
         limit.cancel(false);
     }
 }

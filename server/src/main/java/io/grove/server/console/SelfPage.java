@@ -63,7 +63,7 @@ final class SelfPage implements Page {
         if (login != null && who.status() == UNAUTHORIZED) {
             // The credential is no longer valid, for example because its issuer has withdrawn the key.
             logins.end(login);
-            return ask(new Visit(visit.request(), visit.connection(), visit.loop(), null, ""));
+            return ask(new Visit(visit.request(), visit.connection(), visit.loop(), null, visit.departure(), ""));
         }
         if (who.status() != 200) {
             return CompletableFuture.completedFuture(who);

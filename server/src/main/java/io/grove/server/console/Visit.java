@@ -9,6 +9,7 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http.QueryStringDecoder;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param connection the connection's attributes, as the services know them
  * @param loop the connection's event loop
  * @param login the user's login; null if nobody is logged in
+ * @param departure completes when the browser has closed the connection, or the exchange has ended
  * @param body the request's body, empty if there is none
  */
 record Visit(
@@ -25,10 +27,11 @@ record Visit(
         Attributes connection,
         EventLoop loop,
         @Nullable Login login,
+        CompletableFuture<Void> departure,
         String body) {
 
     Visit with(String content) {
-        return new Visit(request, connection, loop, login, content);
+        return new Visit(request, connection, loop, login, departure, content);
     }
 
     /** Returns a query parameter's value, or {@code otherwise} if it is missing. */

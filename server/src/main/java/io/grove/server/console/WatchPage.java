@@ -8,6 +8,7 @@ import io.grove.api.v1.WatchRequest;
 import io.grove.api.v1.WatchResponse;
 import io.grove.server.endpoint.grpc.json.JsonCalls;
 import io.grove.server.http.HttpReply;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
@@ -38,8 +39,13 @@ final class WatchPage implements Page, LiveCall.Translation {
             receiver.accept(rejections.badArguments(visit.request(), "'" + after + "' is not a zxid"));
             return;
         }
-        new LiveCall(calls, visit, receiver, slots, this)
-                .begin(members, "grove.v1.WatchService/Watch", request(visit, after));
+        WatchRequest request = request(visit, after);
+        LiveCall call = new LiveCall(calls, visit, receiver, slots, this);
+        call.begin(members, "grove.v1.WatchService/Watch", request);
+        if (request.getFromZxid() > members.zxid()) {
+            // The watch waits for this member to catch up, and a feed notices a disconnect only after its first event.
+            CompletableFuture<Void> unused = visit.departure().thenRun(call::abandon);
+        }
     }
 
     private static WatchRequest request(Visit visit, String after) {

@@ -135,7 +135,8 @@ public final class AuditedRequests {
         return isWithinTenantShare || rejections <= REJECTIONS_PER_SECOND;
     }
 
-    private Client client(Caller caller, SessionId session) {
+    /** A caller in a session, or in none, as its records name it. */
+    public Client client(Caller caller, SessionId session) {
         Session known = session.isNone() ? null : state.get().sessions().find(session);
         return new Client(caller, session, known == null ? "" : known.clientName(), false);
     }

@@ -1,5 +1,6 @@
 package io.grove.server.endpoint;
 
+import io.grove.server.metrics.Load;
 import io.grove.server.metrics.ServerMeters;
 import io.grove.server.pipeline.PasswordRejections;
 import io.grove.server.request.CheckedRequest;
@@ -34,10 +35,15 @@ public final class StreamTimes {
 
     private record Started(
             Operation operation,
+            boolean isWrite,
             long nanos,
             String path,
             long bytes,
-            @Nullable RequestSpan span) {}
+            @Nullable RequestSpan span) {
+        Load.Entry load(SessionId session) {
+            return new Load.Entry(session, operation, isWrite, path, bytes);
+        }
+    }
 
     /** Creates the measurements for a stream, whose client is {@code caller}. */
     public StreamTimes(ServerMeters meters, Ticker ticker, AuditedRequests audit, Caller caller) {
@@ -59,7 +65,7 @@ public final class StreamTimes {
 
     /** The first frame has arrived. */
     public synchronized void handshakeStarted(Operation operation) {
-        handshake = new Started(operation, ticker.nanos(), "", 0, null);
+        handshake = new Started(operation, false, ticker.nanos(), "", 0, null);
     }
 
     /** The handshake has succeeded, and the stream is open. */
@@ -88,20 +94,27 @@ public final class StreamTimes {
 
     /** A request has arrived. */
     public void started(long xid, Operation operation, CheckedRequest request) {
-        started(xid, operation, request, null);
+        started(xid, operation, request, false, null);
     }
 
-    /** A request has arrived. Its span ends with the response, and is null if the request is not traced. */
-    public void started(long xid, Operation operation, CheckedRequest request, @Nullable RequestSpan span) {
+    /**
+     * A request has arrived.
+     *
+     * @param isApplied whether it is a resent write that was already applied
+     * @param span ends with the response; null if the request is not traced
+     */
+    public void started(
+            long xid, Operation operation, CheckedRequest request, boolean isApplied, @Nullable RequestSpan span) {
         String path = request.request().target();
         if (span != null) {
-            span.about(path);
+            span.about(operation.label(), path);
         }
-        long nanos = ticker.nanos();
+        Started started =
+                new Started(operation, operation.isWrite() && !isApplied, ticker.nanos(), path, request.weight(), span);
         synchronized (this) {
-            startedByXid.put(xid, new Started(operation, nanos, path, request.weight(), span));
+            startedByXid.put(xid, started);
         }
-        meters.load().add(session, operation, path, request.weight(), nanos);
+        meters.load().add(started.load(session), started.nanos());
     }
 
     /** The stream has ended, so no more responses are sent. */
@@ -131,7 +144,7 @@ public final class StreamTimes {
         if (started != null) {
             // The load is attributed to tenants only now, on completion, when earlier authentications and the session's
             // tenant are known.
-            meters.load().addForTenants(caller, session, started.operation(), started.path(), started.bytes());
+            meters.load().addForTenants(caller, started.load(session));
         }
         return started;
     }

@@ -22,10 +22,12 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpResponseStatus;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpUtil;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpVersion;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.LastHttpContent;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import io.grpc.netty.shaded.io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.Future;
@@ -36,7 +38,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves HTTP/1.1 requests on the client, console and admin ports, one at a time: the next request is read after the
+ * Serves HTTP/1.1 requests on the client, console and admin ports, one at a time: the next request begins after the
  * response is sent. A response that is sent before its request has ended closes the connection, and so does a streamed
  * response.
  * <p>Netty's keep-alive handler is unsuitable, because it closes while the client is still sending, so the response is
@@ -56,6 +58,14 @@ public final class Http1Connection extends ChannelDuplexHandler {
      * any further ones.
      */
     private static final int WAITING_MAX = 2_048;
+
+    /**
+     * While a request waits for its response, reading continues until the pipelined requests behind it have this many
+     * heads and chunks, or bytes. Only a read reveals that the client has closed the connection.
+     */
+    private static final int READ_AHEAD_MAX = 16;
+
+    private static final int READ_AHEAD_BYTES = 16 << 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(Http1Connection.class);
 
@@ -133,7 +143,8 @@ public final class Http1Connection extends ChannelDuplexHandler {
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        if (event instanceof ChannelInputShutdownEvent) {
+        if (event instanceof ChannelInputShutdownEvent
+                || (event instanceof SslCloseCompletionEvent tls && tls.isSuccess())) {
             isInputOver = true;
             proceed(context);
         } else {
@@ -160,7 +171,29 @@ public final class Http1Connection extends ChannelDuplexHandler {
         if (isInputOver && state != State.ANSWERING) {
             closeWhenWritten(context);
         }
-        context.channel().config().setAutoRead(waiting.isEmpty() && !isInputOver);
+        boolean isReading = !isInputOver && mayReadAhead();
+        context.channel().config().setAutoRead(isReading);
+        if (!isReading && state == State.ANSWERING && exchange != null) {
+            // The client may have left, or could now leave unnoticed.
+            exchange.stopWaiting();
+        }
+    }
+
+    private boolean mayReadAhead() {
+        return waiting.isEmpty()
+                || (waiting.size() < READ_AHEAD_MAX
+                        && waiting.stream().mapToLong(Http1Connection::bytes).sum() < READ_AHEAD_BYTES);
+    }
+
+    private static long bytes(Object message) {
+        long bytes = message instanceof HttpContent content ? content.content().readableBytes() : 0;
+        if (message instanceof HttpRequest request) {
+            bytes += request.uri().length();
+            for (Map.Entry<String, String> header : request.headers()) {
+                bytes += header.getKey().length() + header.getValue().length();
+            }
+        }
+        return bytes;
     }
 
     private void take(ChannelHandlerContext context, Object message) {

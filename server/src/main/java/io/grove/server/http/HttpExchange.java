@@ -13,6 +13,12 @@ public interface HttpExchange {
     /** The body is complete. */
     void complete();
 
+    /**
+     * The request is complete, but its client may have left. The exchange should end any long wait, and respond.
+     * Idempotent.
+     */
+    default void stopWaiting() {}
+
     /** Called when the response is sent, or is no longer wanted. Idempotent. */
     void end();
 }

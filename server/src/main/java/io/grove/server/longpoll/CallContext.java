@@ -4,6 +4,7 @@ import io.grove.server.pipeline.MemberCore;
 import io.grove.server.pipeline.Proof;
 import io.grove.server.request.Consistency;
 import io.grove.server.request.Credential;
+import io.grove.server.request.Departure;
 import io.grove.server.request.Query;
 import io.grove.server.request.ReadOptions;
 import io.grove.server.request.Request;
@@ -20,6 +21,7 @@ import java.util.concurrent.Executor;
  * @param executor runs the steps of the call, which must not run under the state lock
  * @param proof the caller's credential, whose expiry ends a wait
  * @param connection identifies the client's connection
+ * @param departure signals that the client has left
  * @param timeoutMs the timeout of each read or write that the call makes
  */
 public record CallContext(
@@ -29,13 +31,14 @@ public record CallContext(
         Caller caller,
         Proof proof,
         Object connection,
+        Departure departure,
         long timeoutMs) {
     private static final ReadOptions LINEARIZABLE = new ReadOptions(Consistency.LINEARIZABLE, 0);
 
     /** Makes a request for the client. The future completes on the executor. */
     CompletableFuture<ServerResponse> submit(Request request) {
         return core.pipeline()
-                .submitUnary(request, caller, connection, timeoutMs)
+                .submitUnary(request, caller, connection, departure, timeoutMs)
                 .thenApplyAsync(response -> response, executor);
     }
 
@@ -45,7 +48,8 @@ public record CallContext(
     }
 
     /** Applies report mode to a read that the call has made from the member's state directly. */
-    void reportRead(Query query) {
-        core.grantReports().check(core.state(), caller, SessionId.NONE, new Request.Read(query, LINEARIZABLE));
+    void reportRead(Query query, Credential session) {
+        SessionId verified = core.pipeline().verifiedSession(session);
+        core.grantReports().check(core.state(), caller, verified, new Request.Read(query, LINEARIZABLE));
     }
 }

@@ -10,6 +10,7 @@ import io.grove.server.request.Query;
 import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply;
 import io.grove.server.request.Request;
+import io.grove.server.request.ServerResponse;
 import io.grove.server.session.OutboundFrame;
 import io.grove.server.time.Ticker;
 import io.grove.server.watch.Watch;
@@ -67,7 +68,7 @@ public final class LockCall extends WaitingCall {
         MachineState state = context.core().state();
         Query.Get queue = new Query.Get(claim.queue());
         if (anyContender(state).isEmpty() && mayReadQueue(state) && rejectionOfCreation(state) == null) {
-            context.reportRead(queue);
+            context.reportRead(queue, claim.session());
             create(state);
             return;
         }
@@ -141,7 +142,9 @@ public final class LockCall extends WaitingCall {
         Command creation = ContenderCreates.conditional(claim.creation(), seen.zxid());
         then(context.submit(new Request.Write(creation, claim.session())), response -> {
             if (response.reply() instanceof Reply.Rejection rejection) {
-                finish(response.zxid(), ContenderCreates.wasNotEvaluated(rejection) ? EARLIER_LEADER : rejection);
+                // Keeping the write's zxid shows that the log has a denial, which is then not audited again.
+                Reply reply = ContenderCreates.wasNotEvaluated(rejection) ? EARLIER_LEADER : rejection;
+                finish(new ServerResponse(response.zxid(), response.writeZxid(), reply));
             } else if (((Reply.Written) response.reply()).result() instanceof Result.Created created) {
                 token = created.stat().czxid();
                 evaluate();

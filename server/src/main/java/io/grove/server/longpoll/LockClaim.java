@@ -2,6 +2,7 @@ package io.grove.server.longpoll;
 
 import io.grove.api.internal.lock.LockNote;
 import io.grove.command.Command;
+import io.grove.machine.MachineState;
 import io.grove.server.request.Credential;
 import io.grove.tree.Acl;
 import io.grove.tree.CreateMode;
@@ -70,5 +71,10 @@ public record LockClaim(
         byte[] data = contender.znode().data();
         return contender.path().name().startsWith(recipe.prefix())
                 && (recipe == Recipe.LOCK ? LockNote.of(data).equals(note) : Arrays.equals(data, data()));
+    }
+
+    /** Whether the session already has a contender in the queue, so that a call only waits. */
+    public boolean isQueued(MachineState state) {
+        return OwnContender.find(state, session.sessionId(), queue, any -> true).isPresent();
     }
 }

@@ -30,6 +30,10 @@ public abstract class WaitingCall {
     private ScheduledTask timer = () -> {};
     private @Nullable WatchStream stream;
     private boolean isDue;
+
+    /** Whether the call has made a request, which is charged to its tenant's rate limit. Its later watches are free. */
+    private boolean isCharged;
+
     private volatile boolean isCancelled;
 
     WaitingCall(CallContext context) {
@@ -66,8 +70,15 @@ public abstract class WaitingCall {
     public final void cancel() {
         isCancelled = true;
         if (!response.isDone()) {
-            later(this::becomeDue);
+            later(this::abandon);
         }
+    }
+
+    private void abandon() {
+        if (stream != null) {
+            stream.stopWaitingForRateLimit();
+        }
+        becomeDue();
     }
 
     private void becomeDue() {
@@ -93,6 +104,7 @@ public abstract class WaitingCall {
 
     /** Runs a step with the response to a request from {@link CallContext}. */
     final void then(CompletableFuture<ServerResponse> request, Consumer<ServerResponse> step) {
+        isCharged = true;
         CompletableFuture<ServerResponse> unused =
                 request.whenComplete((result, never) -> step(() -> step.accept(result)));
     }
@@ -101,7 +113,11 @@ public abstract class WaitingCall {
     final void watch(Watch watch, OptionalLong fromZxid) {
         stopWatching();
         MemberCore core = context.core();
-        stream = core.pipeline().watch(watch, fromZxid, context.caller(), context.executor(), () -> step(this::wake));
+        Runnable drain = () -> step(this::wake);
+        stream = isCharged
+                ? core.pipeline().watchWithoutCharge(watch, fromZxid, context.caller(), context.executor(), drain)
+                : core.pipeline().watch(watch, fromZxid, context.caller(), context.executor(), drain);
+        isCharged = true;
         stream.expireWith(context.proof(), core.credentials());
     }
 
@@ -113,9 +129,13 @@ public abstract class WaitingCall {
     }
 
     /** Responds. The watch is removed first, so that it does not count against the client's next call. */
-    final void finish(long zxid, Reply reply) {
+    final void finish(ServerResponse last) {
         stopWatching();
-        response.complete(ServerResponse.at(zxid, reply));
+        response.complete(last);
+    }
+
+    final void finish(long zxid, Reply reply) {
+        finish(ServerResponse.at(zxid, reply));
     }
 
     private void later(Runnable step) {

@@ -83,22 +83,49 @@ public final class Load {
             paths = new FrequentNames(namesMax);
         }
 
-        void add(Object client, Operation operation, String path, long size) {
+        void add(Entry request) {
+            String path = request.path();
+            long size = request.bytes();
             requests++;
-            writes += operation.isWrite() ? 1 : 0;
+            writes += request.isWrite() ? 1 : 0;
             bytes += size;
             boolean isSampled = requests > COUNTED_EACH;
             if (isSampled && Long.remainderUnsigned((requests * GOLDEN_RATIO) >>> 32, SAMPLE) != 0) {
                 return;
             }
             int weight = isSampled ? SAMPLE : 1;
-            clients.add(client, weight, operation.isWrite(), weight * size);
-            operations.add(operation, weight, operation.isWrite(), weight * size);
+            clients.add(request.client(), weight, request.isWrite(), weight * size);
+            operations.add(request.operation(), weight, request.isWrite(), weight * size);
             if (!path.isEmpty()) {
                 String name = path.length() > PATH_LENGTH_MAX ? path.substring(0, PATH_LENGTH_MAX) : path;
-                paths.add(name, weight, operation.isWrite(), weight * size);
+                paths.add(name, weight, request.isWrite(), weight * size);
             }
         }
+    }
+
+    /**
+     * One request.
+     *
+     * @param client the session of a stream, a {@link UnarySession}, or the client address if there is no session
+     * @param isWrite whether it asks for a change. A repeated write or {@code Lock} that has taken effect does not
+     * @param path the request's path, or empty
+     * @param bytes the request size
+     */
+    public record Entry(Object client, Operation operation, boolean isWrite, String path, long bytes) {
+        private Entry shownAs(Object otherClient, String otherPath) {
+            return new Entry(otherClient, operation, isWrite, otherPath, bytes);
+        }
+    }
+
+    /** A session that unary calls name. It has no stream that could supply its client's address and user later. */
+    public record UnarySession(SessionId id, String address, String user) {}
+
+    /** The session of a {@link Share}'s cause; none if the cause is no session. */
+    public static SessionId sessionOf(Object cause) {
+        if (cause instanceof UnarySession unary) {
+            return unary.id();
+        }
+        return cause instanceof SessionId id ? id : SessionId.NONE;
     }
 
     /**
@@ -129,37 +156,32 @@ public final class Load {
         current = new Window(nanos);
     }
 
-    /**
-     * Counts a request.
-     * @param client the request's session, or the client address if there is no session
-     * @param path the request's path, or empty
-     * @param bytes the request size
-     * @param nanos the arrival time
-     */
-    public synchronized void add(Object client, Operation operation, String path, long bytes, long nanos) {
+    /** Counts a request that arrived at this time. */
+    public synchronized void add(Entry request, long nanos) {
         if (nanos - current.start >= WINDOW_NANOS) {
             rotateWindows(nanos);
         }
-        current.all.add(client, operation, path, bytes);
+        current.all.add(request);
     }
 
     /** Counts a request for the member and for the affected tenants. */
-    public void add(Caller caller, Object client, Operation operation, String path, long bytes, long nanos) {
-        add(client, operation, path, bytes, nanos);
-        addForTenants(caller, client, operation, path, bytes);
+    public void add(Caller caller, Entry request, long nanos) {
+        add(request, nanos);
+        addForTenants(caller, request);
     }
 
     /**
      * Counts a request for the session's tenant, omitting a path outside its subtree. Also counts it for the path's
      * tenant if the caller has a grant there, with the client address instead of a foreign session.
      */
-    public void addForTenants(Caller caller, Object client, Operation operation, String path, long bytes) {
+    public void addForTenants(Caller caller, Entry request) {
         MachineState now = state.get();
         AccessTable policy = now.access();
         if (policy.tenants().isEmpty()) {
             return;
         }
-        String ownName = client instanceof SessionId id ? now.sessions().tenantOf(id) : "";
+        String path = request.path();
+        String ownName = now.sessions().tenantOf(sessionOf(request.client()));
         Tenant own = ownName.isEmpty() ? null : policy.tenants().get(ownName);
         Tenant touched = policy.tenantAt(path);
         if (own == null && touched == null) {
@@ -170,10 +192,13 @@ public final class Load {
                 NAMES_MIN,
                 Math.min(NAMES_MAX, NAMES_OF_TENANTS / policy.tenants().size()));
         if (own != null) {
-            addFor(own, namesMax, client, operation, isOwnPath ? path : "", bytes);
+            addFor(own, namesMax, request.shownAs(request.client(), isOwnPath ? path : ""));
         }
         if (touched != null && !isOwnPath && hasGrant(now.accessOf(caller), path)) {
-            addFor(touched, namesMax, Owner.of(caller, Owner.ANY_CONNECTION).address(), operation, path, bytes);
+            addFor(
+                    touched,
+                    namesMax,
+                    request.shownAs(Owner.of(caller, Owner.ANY_CONNECTION).address(), path));
         }
     }
 
@@ -186,11 +211,10 @@ public final class Load {
         }
     }
 
-    private synchronized void addFor(
-            Tenant tenant, int namesMax, Object client, Operation operation, String path, long bytes) {
+    private synchronized void addFor(Tenant tenant, int namesMax, Entry request) {
         current.byTenant
                 .computeIfAbsent(TenantIncarnation.of(tenant), first -> new Counts(namesMax))
-                .add(client, operation, path, bytes);
+                .add(request);
     }
 
     /** Sets the source of the current state, which has the tenants. */

@@ -79,9 +79,9 @@ public final class LoadHistory {
         Map<Double, Double> byMs = new TreeMap<>();
         for (Timer timer : meters.find(ServerMeter.REQUESTS.meterName()).timers()) {
             Operation operation = Operation.ofLabel(timer.getId().getTag("operation"));
-            if (operation.isWrite() || operation.isRead()) {
-                writes += operation.isWrite() ? timer.count() : 0;
-                reads += operation.isWrite() ? 0 : timer.count();
+            if (operation.changesTree() || operation.isRead()) {
+                writes += operation.changesTree() ? timer.count() : 0;
+                reads += operation.changesTree() ? 0 : timer.count();
                 for (CountAtBucket bucket : timer.takeSnapshot().histogramCounts()) {
                     byMs.merge(bucket.bucket(TimeUnit.MILLISECONDS), bucket.count(), Double::sum);
                 }

@@ -25,7 +25,10 @@ public enum ServerMeter {
     BATCHES_IN_FLIGHT("grove.batches.in.flight", "", "Log entries proposed by this member and not applied yet."),
     OUTBOX_BYTES("grove.outbox.bytes", "bytes", "Estimated size of data queued for clients."),
     SESSION_STREAMS("grove.session.streams", "", "Session streams on this member."),
-    WATCH_STREAMS("grove.watch.streams", "", "Watch streams (without a session) on this member."),
+    WATCH_STREAMS(
+            "grove.watch.streams",
+            "",
+            "Watch streams (without a session), and waiting `Lock` and `Poll` calls, on this member."),
     WATCHES("grove.watches", "", "Watches on this member."),
     WATCHES_BYTES("grove.watches.bytes", "bytes", "Estimated memory used by watches."),
     HISTORY_CHANGES("grove.watch.history.changes", "", "Changes retained so that watches can resume."),

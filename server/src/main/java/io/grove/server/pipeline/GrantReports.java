@@ -135,6 +135,9 @@ public final class GrantReports {
         if (query instanceof Query.ListChildren || query instanceof Query.ChildNames) {
             return Operation.LIST_CHILDREN;
         }
+        if (query instanceof Query.LockHolders) {
+            return Operation.GET_HOLDERS;
+        }
         if (query instanceof Query.Get || query instanceof Query.Exists) {
             return query instanceof Query.Get ? Operation.GET : Operation.EXISTS;
         }

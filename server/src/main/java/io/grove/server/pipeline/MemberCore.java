@@ -120,11 +120,12 @@ public final class MemberCore {
         pipeline = new RequestPipeline(state, writes, reads, sessions, heartbeats, config, ports);
         inbox = new PeerMessages(writes, rounds, heartbeats, confirmations, duties.expirer());
         state.observe(new ApplyFanout(writes, registry, duties, clock));
+        // The throttle comes first, because it asks whether a numbered write is still pending here.
+        state.observe(pipeline.throttle());
         state.observe(writes.numbered());
         state.observe(contenderDeletions);
         state.observe(sessions.slots());
         state.observe(pipeline.revocations());
-        state.observe(pipeline.throttle());
         state.observe(new BurstThrottle(state, pipeline.outboxes().backlogs(), writes.forwarder(), ports.scheduler()));
     }
 

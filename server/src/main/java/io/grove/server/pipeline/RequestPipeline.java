@@ -2,6 +2,7 @@ package io.grove.server.pipeline;
 
 import io.grove.access.Duty;
 import io.grove.command.Command;
+import io.grove.command.CommandEnvelope;
 import io.grove.command.FeatureLevel;
 import io.grove.server.collection.FairQueue;
 import io.grove.server.config.GroveConfig;
@@ -9,6 +10,7 @@ import io.grove.server.config.Settings;
 import io.grove.server.read.ReadPath;
 import io.grove.server.request.ClientKind;
 import io.grove.server.request.Credential;
+import io.grove.server.request.Departure;
 import io.grove.server.request.OpenSessionParams;
 import io.grove.server.request.Operation;
 import io.grove.server.request.RejectionReason;
@@ -18,6 +20,7 @@ import io.grove.server.request.ServerResponse;
 import io.grove.server.session.OutboxBudget;
 import io.grove.server.session.OutboxLimits;
 import io.grove.server.session.ResponseEncoder;
+import io.grove.server.session.SecretHash;
 import io.grove.server.session.SendBuffers;
 import io.grove.server.session.SessionConnection;
 import io.grove.server.session.SessionOutbox;
@@ -31,6 +34,7 @@ import io.grove.server.tenant.Tenants;
 import io.grove.server.tenant.Throttle;
 import io.grove.server.watch.Watch;
 import io.grove.server.write.WritePath;
+import io.grove.session.Session;
 import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
 import java.util.OptionalLong;
@@ -38,6 +42,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The single entry point of all requests, from every client endpoint.
@@ -127,11 +133,7 @@ public final class RequestPipeline {
                 config.get(Settings.REQUESTS_IN_FLIGHT_MAX), config.get(Settings.BYTES_IN_FLIGHT_MAX));
         credentials = new Credentials(state, reads.gate(), admission, config, ports);
         outboxes = new OutboxBudget(config.get(Settings.OUTBOXES_BYTES_MAX), ports.ticker(), ports.scheduler());
-        Throttle throttle = new Throttle(
-                state,
-                ports.scheduler(),
-                ports.ticker(),
-                session -> sessions.registry().has(session) || writes.isOwnSession(session));
+        Throttle throttle = new Throttle(state, ports.scheduler(), ports.ticker(), this::wasAcceptedHere);
         tenants = new Tenants(
                 throttle, new TenantSessions(state, writes.internal(), throttle, config.get(Settings.SESSIONS_MAX)));
         watchStreams = new WatchStreams(
@@ -141,6 +143,12 @@ public final class RequestPipeline {
         UnarySteps steps = new UnarySteps(state, admission, reads.gate(), throttle, ports.scheduler());
         unaryCalls = new UnaryCalls(state, steps, writes, reads, sessions, heartbeats);
         tenantCalls = new TenantCalls(state, tenants, steps, unaryCalls);
+    }
+
+    private boolean wasAcceptedHere(CommandEnvelope write) {
+        return sessions.registry().has(write.sessionId())
+                || writes.isOwnSession(write.sessionId())
+                || writes.numbered().isPending(write.sessionId(), write.writeNumber());
     }
 
     /** Sets the source of the largest request size that fits in the logs of all other members. */
@@ -258,11 +266,13 @@ public final class RequestPipeline {
      *
      * @param caller the known identities of the client
      * @param connection identifies the client's connection, see {@link Owner}
+     * @param departure ends a wait for a rate limit
      * @param timeoutMs how long the client waits
      */
     public CompletableFuture<ServerResponse> submitUnary(
-            Request request, Caller caller, Object connection, long timeoutMs) {
-        reports.check(state.current(), caller, SessionId.NONE, request);
+            Request request, Caller caller, Object connection, Departure departure, long timeoutMs) {
+        SessionId session = verifiedSession(request.owner());
+        reports.check(state.current(), caller, session, request);
         Reply.Rejection rejection = rules.checkUnary(request);
         if (rejection != null
                 && request instanceof Request.Write
@@ -270,14 +280,25 @@ public final class RequestPipeline {
             rejection = heartbeats.contact().ifCurrent(rejection); // A stale member's feature level may be too low.
         }
         return rejection == null
-                ? tenantCalls.submit(request, new UnaryClient(caller, connection), timeoutMs)
+                ? tenantCalls.submit(request, session, new UnaryClient(caller, connection, departure), timeoutMs)
                 : CompletableFuture.completedFuture(
                         ServerResponse.at(state.current().zxid(), rejection));
     }
 
     /** Submits a unary request that is not attributed to a specific connection of its caller. */
     public CompletableFuture<ServerResponse> submitUnary(Request request, Caller caller, long timeoutMs) {
-        return submitUnary(request, caller, Owner.ANY_CONNECTION, timeoutMs);
+        return submitUnary(request, caller, Owner.ANY_CONNECTION, Departure.NEVER, timeoutMs);
+    }
+
+    /** The session that a unary call names; none if this member does not know it yet, or the secret is wrong. */
+    public SessionId verifiedSession(@Nullable Credential named) {
+        if (named == null) {
+            return SessionId.NONE;
+        }
+        Session session = state.current().sessions().find(named.sessionId());
+        return session != null && SecretHash.matches(session.secretHash(), named.secret())
+                ? session.id()
+                : SessionId.NONE;
     }
 
     /**
@@ -379,8 +400,24 @@ public final class RequestPipeline {
      * @param drain sends the frames in the stream's outbox, see {@link SessionOutbox}
      */
     public WatchStream watch(Watch watch, OptionalLong fromZxid, Caller caller, Executor executor, Runnable drain) {
+        return watch(watch, fromZxid, caller, executor, drain, UnaryOperator.identity());
+    }
+
+    /** Like {@link #watch}, for a call that was already charged to its tenant's rate limit. */
+    public WatchStream watchWithoutCharge(
+            Watch watch, OptionalLong fromZxid, Caller caller, Executor executor, Runnable drain) {
+        return watch(watch, fromZxid, caller, executor, drain, Bill::waived);
+    }
+
+    private WatchStream watch(
+            Watch watch,
+            OptionalLong fromZxid,
+            Caller caller,
+            Executor executor,
+            Runnable drain,
+            UnaryOperator<Bill> charged) {
         Request.AddWatch request = new Request.AddWatch(watch, fromZxid);
-        Bill bill = Billing.of(state.current(), caller, "", request);
+        Bill bill = charged.apply(Billing.of(state.current(), caller, "", request));
         Owner owner = Owner.of(caller, new Object()).in(bill.tenant());
         SessionOutbox outbox = new SessionOutbox(outboxLimits(), outboxes, executor, drain);
         outbox.moveTo(bill.tenant());
@@ -390,6 +427,11 @@ public final class RequestPipeline {
         state.locked(
                 rejection == null ? () -> watchStreams.begin(stream, fromZxid, bill) : () -> stream.end(rejection));
         return stream;
+    }
+
+    /** The number of open watch streams, including those of waiting calls. */
+    public long watchStreamCount() {
+        return watchStreams.streams().used();
     }
 
     /** The tenant that a request without a session is charged to; empty if there is none. */

@@ -98,7 +98,8 @@ final class StreamRequests {
         isResuming &= request instanceof Request.AddWatch add
                 ? add.fromZxid().isPresent()
                 : request.target().isEmpty() && !isWrite;
-        Bill bill = bill(checked, isWrite && rejection != null ? StreamWrites.REJECTED : request);
+        Bill bill = tenant.unlessApplied(
+                writeNumber, bill(checked, isWrite && rejection != null ? StreamWrites.REJECTED : request));
         Reply.Rejection joinRejection = rejection == null ? tenant.join(request, bill) : null;
         if (joinRejection != null && !connection.kind().repeatsRequests()) {
             return joinRejection;

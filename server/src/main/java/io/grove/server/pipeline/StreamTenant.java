@@ -106,6 +106,13 @@ final class StreamTenant {
         return Billing.of(state.current(), connection.caller(), follow(), request);
     }
 
+    /** The bill of a write that the client may have resent; see {@link Billing#ofNumbered}. Needs no lock. */
+    Bill unlessApplied(long writeNumber, Bill first) {
+        return connection.kind().repeatsRequests()
+                ? Billing.ofNumbered(state.current(), connection.sessionId(), writeNumber, first)
+                : first;
+    }
+
     /**
      * The cost of a watch that the client resumes on a new stream. It is never rejected, because the client would
      * reattach forever. Needs no lock.

@@ -4,19 +4,17 @@ import io.grove.access.Access;
 import io.grove.access.AccessEdit;
 import io.grove.access.Tenant;
 import io.grove.machine.MachineState;
-import io.grove.server.request.Credential;
 import io.grove.server.request.Query;
 import io.grove.server.request.Reply;
 import io.grove.server.request.Request;
 import io.grove.server.request.RequestWeight;
 import io.grove.server.request.ServerResponse;
-import io.grove.server.session.SecretHash;
 import io.grove.server.state.LocalState;
 import io.grove.server.tenant.Bill;
 import io.grove.server.tenant.Billing;
 import io.grove.server.tenant.Tenants;
-import io.grove.session.Session;
 import io.grove.tree.Caller;
+import io.grove.tree.SessionId;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -37,17 +35,21 @@ final class TenantCalls {
         this.calls = calls;
     }
 
-    CompletableFuture<ServerResponse> submit(Request request, UnaryClient sender, long timeoutMs) {
-        Bill bill = Billing.of(state.current(), sender.caller(), "", request);
+    /** {@code session} is the verified session that the request names, or none. */
+    CompletableFuture<ServerResponse> submit(Request request, SessionId session, UnaryClient sender, long timeoutMs) {
+        Bill bill =
+                Billing.of(state.current(), sender.caller(), tenants.sessions().tenantOf(session), request);
         if (bill.charges().isEmpty() || bill.kind() == Bill.Kind.DENIED) {
             return calls.submit(request, sender, timeoutMs);
         }
-        UnaryClient client = new UnaryClient(sender.caller(), sender.owner().in(bill.tenant()));
-        Reply.Rejection rejection = join(request, client.caller(), bill);
+        UnaryClient client = sender.in(bill.tenant());
+        // Joining is charged afterwards. Otherwise a small burst would reject the first write of every session.
+        boolean isFree = tenants.throttle().isFree(bill);
+        Reply.Rejection rejection = join(request, session, client.caller(), bill);
         if (rejection != null) {
             return steps.completedWith(rejection);
         }
-        if (tenants.throttle().isFree(bill)) {
+        if (isFree) {
             tenants.throttle().count(bill);
             return calls.submit(request, client, timeoutMs);
         }
@@ -65,14 +67,12 @@ final class TenantCalls {
      * Assigns the session that a request names to its tenant. A session that this member does not know yet joins with a
      * later request.
      */
-    private Reply.@Nullable Rejection join(Request request, Caller caller, Bill bill) {
-        Credential named = request instanceof Request.Write write ? write.owner() : null;
-        Session session = named == null ? null : state.current().sessions().find(named.sessionId());
-        if (named == null || session == null || !SecretHash.matches(session.secretHash(), named.secret())) {
+    private Reply.@Nullable Rejection join(Request request, SessionId session, Caller caller, Bill bill) {
+        if (session.isNone() || !(request instanceof Request.Write write)) {
             return null;
         }
-        Tenant tenant = tenants.sessions().tenantJoinedBy(((Request.Write) request).command(), caller);
-        Reply.Rejection rejection = tenant == null ? null : tenants.sessions().join(session.id(), caller, tenant, bill);
+        Tenant tenant = tenants.sessions().tenantJoinedBy(write.command(), caller);
+        Reply.Rejection rejection = tenant == null ? null : tenants.sessions().join(session, caller, tenant, bill);
         if (tenant != null && rejection != null) {
             tenants.throttle().countRejection(tenant);
         }

@@ -71,7 +71,7 @@ final class UnarySteps {
 
     /**
      * Continues when the tenants' rate limits allow a request of this cost. The request holds admission capacity
-     * meanwhile.
+     * meanwhile, and is rejected if its client leaves.
      */
     CompletableFuture<ServerResponse> afterRateLimit(
             Bill bill, UnaryClient client, long bytes, Supplier<CompletableFuture<ServerResponse>> then) {
@@ -84,14 +84,18 @@ final class UnarySteps {
             admission.release(client.owner(), bytes);
             rateLimitWait.complete(rejection);
         };
-        state.locked(() -> {
+        Ticket waiting = state.computeLocked(() -> {
             Ticket ticket = throttle.pass(bill, client.owner(), false);
             if (ticket == null) {
                 end.accept(null);
             } else {
                 ticket.then(end);
             }
+            return ticket;
         });
+        if (waiting != null) {
+            client.departure().onLeft(() -> state.locked(() -> throttle.abandon(waiting)));
+        }
         return rateLimitWait.thenCompose(late -> late == null ? then.get() : completedWith(late));
     }
 

@@ -39,6 +39,7 @@ public final class WatchStream implements WatchSink {
     private volatile OptionalLong nextPageAfter = OptionalLong.empty();
 
     private ScheduledTask expiry = () -> {};
+    private Runnable endRateLimitWait = () -> {};
 
     WatchStream(
             LocalState state,
@@ -91,6 +92,16 @@ public final class WatchStream implements WatchSink {
                 }
             });
         }
+    }
+
+    /** Sets the task that ends the stream's wait for a rate limit. Guarded by the state lock. */
+    void waitsForRateLimit(Runnable end) {
+        endRateLimitWait = end;
+    }
+
+    /** Ends the stream with OVERLOADED if it still waits for a rate limit. */
+    public void stopWaitingForRateLimit() {
+        state.locked(() -> endRateLimitWait.run());
     }
 
     Watch watch() {
@@ -154,6 +165,7 @@ public final class WatchStream implements WatchSink {
         state.locked(() -> {
             expiry.cancel();
             outbox.discard();
+            endRateLimitWait.run();
             state.watches().removeAll(this);
             onClose.accept(this);
         });

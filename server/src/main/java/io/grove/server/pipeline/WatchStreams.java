@@ -71,6 +71,7 @@ final class WatchStreams {
             watch(stream, fromZxid, null);
         } else {
             ticket.then(late -> watch(stream, fromZxid, late));
+            stream.waitsForRateLimit(() -> throttle.abandon(ticket));
         }
     }
 

@@ -64,7 +64,7 @@ public enum Operation {
     /** Lists sessions. */
     LIST_SESSIONS(Kind.INQUIRY),
     /** Closes the session of another client. */
-    KILL_SESSION(Kind.ADMIN_COMMAND),
+    KILL_SESSION(Kind.OTHER),
     /** Proves an identity. */
     AUTHENTICATE(Kind.OTHER),
     /** Returns the identities of the caller. */
@@ -76,7 +76,7 @@ public enum Operation {
     /** Deletes the history. */
     PURGE_HISTORY(Kind.OTHER),
     /** Raises the feature level. */
-    FINISH_UPGRADE(Kind.ADMIN_COMMAND),
+    FINISH_UPGRADE(Kind.OTHER),
     /** Reports the causes of load. */
     GET_LOAD(Kind.INQUIRY),
     /** Lists audit records. */
@@ -96,7 +96,7 @@ public enum Operation {
     /** Reads the access policy. */
     GET_ACCESS(Kind.INQUIRY),
     /** Changes the access policy. */
-    CHANGE_ACCESS(Kind.ADMIN_COMMAND),
+    CHANGE_ACCESS(Kind.OTHER),
     /** Replaces an ACL as an administrator. */
     RESET_ACL(Kind.OTHER),
     /** Asks whether an operation would be allowed. */
@@ -108,11 +108,11 @@ public enum Operation {
     /** Applies a step of moving a tenant between ensembles. */
     MOVE_TENANT(Kind.OTHER),
     /** Enters the queue of a lock, and waits for the lock. */
-    LOCK(Kind.OTHER),
+    LOCK(Kind.LOCKING),
     /** Leaves the queue of a lock. */
-    UNLOCK(Kind.OTHER),
+    UNLOCK(Kind.LOCKING),
     /** Reads the holders of a lock. */
-    GET_HOLDERS(Kind.INQUIRY),
+    GET_HOLDERS(Kind.READ),
     /** Waits for changes. */
     POLL(Kind.OTHER),
     /** A request without a known operation. */
@@ -125,8 +125,8 @@ public enum Operation {
         READ,
         /** Changes nothing, and reads no znode. */
         INQUIRY,
-        /** A command of an administrator in the log. */
-        ADMIN_COMMAND,
+        /** Creates or deletes a lock's contender, without a write number. */
+        LOCKING,
         OTHER
     }
 
@@ -197,9 +197,9 @@ public enum Operation {
         return kind == Kind.READ || kind == Kind.INQUIRY;
     }
 
-    /** Whether the state machine checks the caller's permissions when it applies the command. */
-    public boolean isCheckedByTheLog() {
-        return kind == Kind.WRITE || kind == Kind.ADMIN_COMMAND;
+    /** Whether the operation changes the tree, as a write or through a lock. */
+    public boolean changesTree() {
+        return kind == Kind.WRITE || kind == Kind.LOCKING;
     }
 
     /** The operation's name in metrics, logs and audit records. */

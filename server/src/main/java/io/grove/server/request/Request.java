@@ -33,6 +33,11 @@ public sealed interface Request {
         return "";
     }
 
+    /** The session that a unary call names; null if there is none. */
+    default @Nullable Credential owner() {
+        return null;
+    }
+
     /**
      * A request that is served from the state, without changing it.
      *

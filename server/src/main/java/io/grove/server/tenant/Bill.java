@@ -64,6 +64,12 @@ public record Bill(List<Charge> charges, Kind kind, boolean needsTrial) {
         return new Bill(higher, kind == Kind.FREE ? Kind.WRITE : kind, needsTrial);
     }
 
+    /** A bill for the same tenants that costs nothing, and never waits. */
+    public Bill waived() {
+        return new Bill(
+                charges.stream().map(charge -> new Charge(charge.tenant(), 0)).toList(), Kind.FREE);
+    }
+
     /** The name of the first tenant; empty if there is none. */
     public String tenant() {
         Tenant first = charges.isEmpty() ? NO_TENANT : charges.get(0).tenant();

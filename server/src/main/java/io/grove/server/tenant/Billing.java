@@ -7,6 +7,7 @@ import io.grove.command.CommandEnvelope;
 import io.grove.command.Result;
 import io.grove.machine.Applied;
 import io.grove.machine.Denials;
+import io.grove.machine.HeapBytes;
 import io.grove.machine.MachineState;
 import io.grove.server.read.QueryCost;
 import io.grove.server.read.ReadGrants;
@@ -15,6 +16,7 @@ import io.grove.server.request.Query;
 import io.grove.server.request.Request;
 import io.grove.server.watch.Watch;
 import io.grove.server.write.NumberedWrites;
+import io.grove.session.RecordedWrite;
 import io.grove.tree.Caller;
 import io.grove.tree.Permission;
 import io.grove.tree.SessionId;
@@ -23,6 +25,7 @@ import io.grove.tree.ZnodePath;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -76,10 +79,41 @@ public final class Billing {
      */
     public static Bill of(MachineState state, Caller caller, String ownTenant, Request request) {
         Bill bill = withoutBarriers(state, caller, ownTenant, request);
-        long barriers = request instanceof Request.Write write && write.owner() != null
-                ? NumberedWrites.skipped(state, write.owner().sessionId(), write.number())
+        if (!(request instanceof Request.Write write) || write.owner() == null) {
+            return bill;
+        }
+        SessionId session = write.owner().sessionId();
+        long barriers = NumberedWrites.skipped(state, session, write.number());
+        return barriers == 0
+                ? ofNumbered(state, session, write.number(), bill)
+                : bill.plus(Math.min(barriers, NumberedWrites.SKIPPED_MAX));
+    }
+
+    /**
+     * The bill of a write with a number in a session. If that number is already applied, the write was charged then,
+     * and the request only reads its result. That is free, except for the data that a commit has read.
+     *
+     * @param first the bill of the write if it is new
+     */
+    public static Bill ofNumbered(MachineState state, SessionId id, long number, Bill first) {
+        if (first.charges().isEmpty() || !state.sessions().hasApplied(id, number)) {
+            return first;
+        }
+        RecordedWrite recorded =
+                Objects.requireNonNull(state.sessions().find(id)).window().find(number);
+        long requests = recorded == null ? 0 : bytesRead(recorded.result()) / BYTES_PER_REQUEST;
+        return requests == 0
+                ? first.waived()
+                : new Bill(List.of(new Bill.Charge(first.charges().get(0).tenant(), requests)), Bill.Kind.READ);
+    }
+
+    private static long bytesRead(Result result) {
+        if (result instanceof Result.Committed committed) {
+            return committed.results().stream().mapToLong(Billing::bytesRead).sum();
+        }
+        return result instanceof Result.DataRead || result instanceof Result.ChildrenRead
+                ? HeapBytes.ofRecorded(result)
                 : 0;
-        return barriers == 0 ? bill : bill.plus(Math.min(barriers, NumberedWrites.SKIPPED_MAX));
     }
 
     /** The bill of a request, excluding the no-op commands that fill any write numbers that it skips. */

@@ -3,6 +3,7 @@ package io.grove.server.tenant;
 import io.grove.access.AccessTable;
 import io.grove.access.Tenant;
 import io.grove.command.Command;
+import io.grove.command.CommandEnvelope;
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
 import io.grove.server.request.Overload;
@@ -12,7 +13,6 @@ import io.grove.server.state.AppliedObserver;
 import io.grove.server.state.LocalState;
 import io.grove.server.time.Scheduler;
 import io.grove.server.time.Ticker;
-import io.grove.tree.SessionId;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -41,7 +41,7 @@ public final class Throttle implements AppliedObserver {
     private final LocalState state;
     private final Scheduler scheduler;
     private final Ticker ticker;
-    private final Predicate<SessionId> isServedHere;
+    private final Predicate<CommandEnvelope> wasAcceptedHere;
     private final Account ofNoTenant;
 
     /** An account for each tenant that has been active here. */
@@ -57,12 +57,12 @@ public final class Throttle implements AppliedObserver {
     private boolean isStepDue;
     private long policyVersion;
 
-    /** {@code isServedHere} returns whether this member accepts the writes of a session. */
-    public Throttle(LocalState state, Scheduler scheduler, Ticker ticker, Predicate<SessionId> isServedHere) {
+    /** {@code wasAcceptedHere} returns whether this member has accepted a write, and so has already charged it. */
+    public Throttle(LocalState state, Scheduler scheduler, Ticker ticker, Predicate<CommandEnvelope> wasAcceptedHere) {
         this.state = state;
         this.scheduler = scheduler;
         this.ticker = ticker;
-        this.isServedHere = isServedHere;
+        this.wasAcceptedHere = wasAcceptedHere;
         this.ofNoTenant = new Account(Bill.NO_TENANT, ticker);
     }
 
@@ -179,6 +179,19 @@ public final class Throttle implements AppliedObserver {
         }
     }
 
+    /** Rejects a request whose client has left, as its timeout would later. Harmless when its wait is over. */
+    public void abandon(Ticket ticket) {
+        if (withTimeout.contains(ticket)) {
+            reject(ticket);
+        }
+    }
+
+    private void reject(Ticket ticket) {
+        Account account = account(ticket.charge().tenant());
+        withdraw(ticket);
+        ticket.finish(rejection(account, account.waitMs(ticket.kind())));
+    }
+
     private void scheduleStep() {
         if (!isStepDue) {
             isStepDue = true;
@@ -212,9 +225,7 @@ public final class Throttle implements AppliedObserver {
             if (oldest.sinceNanos() - lateNanos > 0) {
                 return;
             }
-            Account account = account(oldest.charge().tenant());
-            withdraw(oldest);
-            oldest.finish(rejection(account, account.waitMs(oldest.kind())));
+            reject(oldest);
         }
     }
 
@@ -270,8 +281,10 @@ public final class Throttle implements AppliedObserver {
         if (changed != null) {
             account(changed).takeAfterwards(state.lastReceivers() / EVENTS_PER_REQUEST, 0);
         }
+
         if (applied.envelope().command() instanceof Command.OfClient
-                && !isServedHere.test(applied.envelope().sessionId())) {
+                && applied.isFirstExecution()
+                && !wasAcceptedHere.test(applied.envelope())) {
             Bill bill = Billing.ofApplied(applied);
             bill.charges().forEach(charge -> account(charge.tenant()).takeAfterwards(0, charge.requests()));
         }

@@ -26,6 +26,7 @@ final class OtlpSpans implements Spans {
     /** The length limit for paths and for clients' trace headers, which also bounds the export queue in bytes. */
     private static final int TEXT_LENGTH_MAX = 512;
 
+    private static final String PREFIX = "grove.";
     private static final long CLOSE_MS = 1_000;
 
     /** The results that are the ensemble's fault. Others, such as a znode that is missing, are normal results. */
@@ -67,7 +68,7 @@ final class OtlpSpans implements Spans {
         if (!isSampled) {
             return null;
         }
-        return new Begun(tracer.spanBuilder("grove." + operation)
+        return new Begun(tracer.spanBuilder(PREFIX + operation)
                 .setParent(parent)
                 .setSpanKind(SpanKind.SERVER)
                 .startSpan());
@@ -97,7 +98,8 @@ final class OtlpSpans implements Spans {
         }
 
         @Override
-        public void about(String path) {
+        public void about(String operation, String path) {
+            span.updateName(PREFIX + operation);
             if (!path.isEmpty()) {
                 span.setAttribute("grove.path", path);
             }

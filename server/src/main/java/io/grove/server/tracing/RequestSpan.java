@@ -2,8 +2,8 @@ package io.grove.server.tracing;
 
 /** The time from the arrival of a request to its response, as a part of a trace. Thread-safe. */
 public interface RequestSpan {
-    /** Names the znode that the request is about; empty for none. */
-    void about(String path);
+    /** Names the request's operation as the metrics do, and the znode that it is about; empty for none. */
+    void about(String operation, String path);
 
     /**
      * Ends the span. Only the first call has an effect.

@@ -118,6 +118,11 @@ public final class NumberedWrites implements AppliedObserver {
         }
     }
 
+    /** Whether a call at this member waits for the write with this number. */
+    public boolean isPending(SessionId session, long number) {
+        return pending.getOrDefault(session, Set.of()).stream().anyMatch(write -> write.number == number);
+    }
+
     /** Stops sending a write. A copy that was already sent may still be applied. */
     public void withdraw(Write write) {
         pending.computeIfPresent(write.session, (id, writes) -> {

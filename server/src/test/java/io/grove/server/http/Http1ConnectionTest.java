@@ -13,6 +13,7 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelPromise;
 import io.grpc.netty.shaded.io.netty.channel.EventLoop;
 import io.grpc.netty.shaded.io.netty.channel.embedded.EmbeddedChannel;
 import io.grpc.netty.shaded.io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.grpc.netty.shaded.io.netty.util.ReferenceCountUtil;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -36,6 +37,9 @@ class Http1ConnectionTest {
         final Queue<ChannelPromise> unread = new ArrayDeque<>();
         final List<String> carriedOut = new ArrayList<>();
         int openExchanges;
+
+        /** Whether each request waits, as a long poll does, until it is told to stop. */
+        boolean isLongPoll;
 
         Connection() {
             channel.pipeline().addLast("client", this);
@@ -69,6 +73,8 @@ class Http1ConnectionTest {
             StringBuilder body = new StringBuilder();
             openExchanges++;
             return new HttpExchange() {
+                private boolean hasResponded;
+
                 @Override
                 public boolean isAwaited() {
                     return false;
@@ -81,8 +87,22 @@ class Http1ConnectionTest {
 
                 @Override
                 public void complete() {
-                    carriedOut.add(body.toString());
-                    receiver.accept(new HttpReply(200, Map.of(), ByteString.EMPTY));
+                    if (!isLongPoll) {
+                        respond();
+                    }
+                }
+
+                @Override
+                public void stopWaiting() {
+                    respond();
+                }
+
+                private void respond() {
+                    if (!hasResponded) {
+                        hasResponded = true;
+                        carriedOut.add(body.toString());
+                        receiver.accept(new HttpReply(200, Map.of(), ByteString.EMPTY));
+                    }
                 }
 
                 @Override
@@ -138,5 +158,49 @@ class Http1ConnectionTest {
         assertThat(connection.channel.config().isAutoRead()).isFalse();
         connection.finish();
         assertThat(connection.carriedOut).hasSizeBetween(1_000, 1_100);
+    }
+
+    private static Connection withLongPolls(int count) {
+        Connection connection = new Connection();
+        connection.isLongPoll = true;
+        connection.receive(WITH_LENGTH.repeat(count));
+        return connection;
+    }
+
+    @Test
+    void pipelinedLongPollsWaitUntilTheInputEnds() {
+        Connection connection = withLongPolls(3);
+        assertThat(connection.carriedOut).isEmpty();
+        assertThat(connection.channel.config().isAutoRead())
+                .as("only a read reveals the end")
+                .isTrue();
+
+        connection.finish();
+
+        assertThat(connection.carriedOut).hasSize(3);
+    }
+
+    @Test
+    void longPollEndsWhenTheConnectionIsNoLongerRead() {
+        Connection many = withLongPolls(20);
+        Connection large = withLongPolls(1);
+        large.receive(HEAD + "Content-Length: 20000\r\n\r\n" + "x".repeat(20_000));
+
+        for (Connection connection : List.of(many, large)) {
+            assertThat(connection.channel.config().isAutoRead()).isFalse();
+            assertThat(connection.carriedOut).hasSize(1);
+            connection.finish();
+        }
+    }
+
+    @Test
+    void tlsCloseNotifyEndsTheInput() {
+        Connection connection = withLongPolls(1);
+
+        connection.channel.pipeline().fireUserEventTriggered(SslCloseCompletionEvent.SUCCESS);
+        connection.takeResponses();
+
+        assertThat(connection.carriedOut).hasSize(1);
+        assertThat(connection.channel.isOpen()).isFalse();
     }
 }

@@ -15,9 +15,9 @@ class LoadTest {
     @Test
     void busyReadersDoNotHideAWriter() {
         for (int i = 0; i < 1_000; i++) {
-            load.add("reader-" + i % 100, Operation.GET, "/read", 10, SECOND);
+            load.add(new Load.Entry("reader-" + i % 100, Operation.GET, false, "/read", 10), SECOND);
         }
-        load.add("writer", Operation.SET, "/read", 10, SECOND);
+        load.add(new Load.Entry("writer", Operation.SET, true, "/read", 10), SECOND);
 
         Load.Report report = load.report(2 * SECOND);
         assertThat(report.clients()).contains(new Load.Share("writer", 1, 1, 10, 0));
@@ -28,9 +28,9 @@ class LoadTest {
     void busiestClientIsFoundAmongManyClients() {
         load.start(0);
         for (int i = 0; i < 100_000; i++) {
-            load.add("client-" + i, Operation.GET, "/others/" + i, 10, SECOND);
+            load.add(new Load.Entry("client-" + i, Operation.GET, false, "/others/" + i, 10), SECOND);
             if (i % 10 == 0) {
-                load.add("greedy", Operation.SET, "/hot", 1_000, SECOND);
+                load.add(new Load.Entry("greedy", Operation.SET, true, "/hot", 1_000), SECOND);
             }
         }
 
@@ -49,8 +49,8 @@ class LoadTest {
     @Test
     void oldLoadDropsOutOfTheReport() {
         load.start(0);
-        load.add("early", Operation.GET, "/early", 1, SECOND);
-        load.add("late", Operation.GET, "/late", 1, 70 * SECOND);
+        load.add(new Load.Entry("early", Operation.GET, false, "/early", 1), SECOND);
+        load.add(new Load.Entry("late", Operation.GET, false, "/late", 1), 70 * SECOND);
 
         assertThat(load.report(80 * SECOND).clients())
                 .extracting(Load.Share::cause)
@@ -64,7 +64,7 @@ class LoadTest {
     @Test
     void aPathAsLongAsARequestTakesLittleMemory() {
         load.start(0);
-        load.add("client", Operation.GET, "/" + "x".repeat(1_000_000), 1, SECOND);
+        load.add(new Load.Entry("client", Operation.GET, false, "/" + "x".repeat(1_000_000), 1), SECOND);
 
         assertThat(load.report(SECOND).paths().get(0).cause().toString()).hasSize(512);
     }

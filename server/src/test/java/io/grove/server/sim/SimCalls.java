@@ -11,6 +11,7 @@ import io.grove.server.longpoll.UnlockCall;
 import io.grove.server.pipeline.Proof;
 import io.grove.server.request.Consistency;
 import io.grove.server.request.Credential;
+import io.grove.server.request.Departure;
 import io.grove.server.request.OpenSessionParams;
 import io.grove.server.request.Query;
 import io.grove.server.request.ReadOptions;
@@ -71,7 +72,15 @@ record SimCalls(SimNode node) {
         return node.core().pipeline().submitUnary(write, Caller.ANONYMOUS, TIMEOUT_MS);
     }
 
-    private CallContext context() {
-        return new CallContext(node.core(), node.clock(), node.clock(), Caller.ANONYMOUS, Proof.NONE, this, TIMEOUT_MS);
+    CallContext context() {
+        return new CallContext(
+                node.core(),
+                node.clock(),
+                node.clock(),
+                Caller.ANONYMOUS,
+                Proof.NONE,
+                this,
+                Departure.NEVER,
+                TIMEOUT_MS);
     }
 }

@@ -126,11 +126,9 @@ final class CredentialCalls implements ServerInterceptor {
             rejection = services.core().credentials().rejectionOfUnauthenticated(caller);
         }
         if (rejection == null) {
+            AuditedCall<T, R> audited = new AuditedCall<>(call, services.audit(), caller);
             return Contexts.interceptCall(
-                    Callers.context(caller, proof, call.getAttributes()),
-                    new AuditedCall<>(call, services.audit(), caller),
-                    headers,
-                    next);
+                    audited.addTo(Callers.context(caller, proof, call.getAttributes())), audited, headers, next);
         }
         if (!rejection.equals(PasswordRejections.WRONG)) {
             services.audit()

@@ -63,7 +63,7 @@ public final class GrpcEndpoint implements AutoCloseable {
     private final Workers parsers = LargeRequests.threads("grove-parse");
     private final HealthStatusManager health = new HealthStatusManager();
     private final UnaryResponses calls;
-    private final WatchGrpcService watches;
+
     private final Workers backupWriter = new Workers("grove-backup", 1);
     private final Workers historyWriters = new Workers("grove-history-read", HistoryGrpcService.CALLS_MAX);
     private final Workers historyReplays = Workers.inBackground("grove-history-replay", 1);
@@ -85,17 +85,17 @@ public final class GrpcEndpoint implements AutoCloseable {
         Headers headers = new Headers(config.ensemble(), services.log(), services.core()::staleMs);
         Spans spans = services.spans();
         this.calls = new UnaryResponses(
-                services.meters(), services.ticker(), executor, config.get(Settings.REQUEST_TIMEOUT), spans != null);
+                services.meters(), services.ticker(), executor, config.get(Settings.REQUEST_TIMEOUT));
         WaitingCalls waits = new WaitingCalls(services, executor);
-        this.watches = new WatchGrpcService(services, calls, waits, headers, executor);
+
         BackupCalls backups = new BackupCalls(services, headers, executor, backupWriter);
         cluster = new ClusterGrpcService(services, headers, version, backups, calls);
         ClientLimits limits = new ClientLimits(config, services.meters());
         limits.report(services.core().pipeline().reserves());
         List<ServerServiceDefinition> own = List.of(
-                LateParsing.of(new TreeGrpcService(services.core().pipeline(), calls, headers, scans(headers))),
+                LateParsing.of(new TreeGrpcService(new CallRequests(services), calls, headers, scans(headers))),
                 LateParsing.of(new SessionGrpcService(services, calls, headers, heartbeatExecutor, loops::current)),
-                LateParsing.of(watches),
+                LateParsing.of(new WatchGrpcService(services, calls, waits, headers, executor)),
                 LateParsing.of(new LockGrpcService(services, calls, waits, headers)),
                 LateParsing.of(cluster),
                 LateParsing.of(new AccessGrpcService(services, calls, headers)));
@@ -179,7 +179,7 @@ public final class GrpcEndpoint implements AutoCloseable {
     private ScanCalls scans(Headers headers) {
         long timeoutMs = services.config().get(Settings.REQUEST_TIMEOUT);
         return new ScanCalls(
-                ScanCalls.Pages.of(services.core().pipeline(), timeoutMs),
+                ScanCalls.Pages.of(new CallRequests(services), timeoutMs),
                 headers::of,
                 services.meters(),
                 services.ticker(),
@@ -255,11 +255,6 @@ public final class GrpcEndpoint implements AutoCloseable {
     /** A page of audit records, for a caller who may read them. */
     public CompletableFuture<ListAuditRecordsResponse> auditRecords(ListAuditRecordsRequest request) {
         return cluster.auditRecords(request);
-    }
-
-    /** Number of open watch streams. */
-    public int watchStreamCount() {
-        return watches.streamCount();
     }
 
     /**

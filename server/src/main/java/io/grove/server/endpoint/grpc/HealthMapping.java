@@ -78,17 +78,23 @@ final class HealthMapping {
                 .setWrites(share.writes())
                 .setBytes(share.bytes())
                 .setExcess(share.excess());
-        if (share.cause() instanceof SessionId id) {
+        if (share.cause() instanceof Load.UnarySession unary) {
+            line.setAddress(unary.address()).setUser(unary.user());
+        }
+        SessionId id = Load.sessionOf(share.cause());
+        if (!id.isNone()) {
             Session session = core.state().sessions().find(id);
             line.setClientName(session == null ? "" : session.clientName());
             core.connectionsHere(List.of(id))
-                    .forEach(here -> line.setAddress(here.caller().address()).setUser(SessionMapping.user(here)));
+                    .forEach(here ->
+                            line.setAddress(here.caller().address()).setUser(SessionMapping.user(here.caller())));
         }
         return line.build();
     }
 
     private static String name(Object cause) {
-        if (cause instanceof SessionId id) {
+        SessionId id = Load.sessionOf(cause);
+        if (!id.isNone()) {
             return Long.toString(id.value());
         }
         return cause instanceof Operation known ? known.label() : String.valueOf(cause);

@@ -17,20 +17,20 @@ import io.grove.server.longpoll.UnlockCall;
 import io.grove.server.request.Credential;
 import io.grove.server.request.Operation;
 import io.grove.server.request.Reply;
-import io.grove.server.request.Request;
-import io.grove.tree.Caller;
 import io.grove.tree.ZnodePath;
 import io.grpc.stub.StreamObserver;
 
 /** Locks, elections and semaphores for clients that make unary calls. */
 final class LockGrpcService extends LockServiceGrpc.LockServiceImplBase {
     private final EndpointServices services;
+    private final CallRequests requests;
     private final UnaryResponses calls;
     private final WaitingCalls waits;
     private final Headers headers;
 
     LockGrpcService(EndpointServices services, UnaryResponses calls, WaitingCalls waits, Headers headers) {
         this.services = services;
+        this.requests = new CallRequests(services);
         this.calls = calls;
         this.waits = waits;
         this.headers = headers;
@@ -43,7 +43,12 @@ final class LockGrpcService extends LockServiceGrpc.LockServiceImplBase {
                 observer,
                 timeoutMs -> {
                     LockClaim claim = claim(request);
-                    count(Operation.LOCK, claim.queue());
+                    boolean isWrite = !claim.isQueued(services.core().state());
+                    requests.record(
+                            Operation.LOCK,
+                            claim.session(),
+                            isWrite,
+                            claim.queue().value());
                     return waits.start(
                             new LockCall(waits.context(timeoutMs), claim, services.ticker()), request.getWait());
                 },
@@ -65,7 +70,7 @@ final class LockGrpcService extends LockServiceGrpc.LockServiceImplBase {
                 timeoutMs -> {
                     Credential session = FieldMapping.credential(request.hasSession(), request.getSession());
                     ZnodePath queue = LockMapping.queue(request.getPath());
-                    count(Operation.UNLOCK, queue);
+                    requests.record(Operation.UNLOCK, session, true, queue.value());
                     return new UnlockCall(waits.context(timeoutMs), session, queue, LockMapping.token(request)).start();
                 },
                 response -> UnlockResponse.newBuilder()
@@ -78,17 +83,9 @@ final class LockGrpcService extends LockServiceGrpc.LockServiceImplBase {
         calls.run(
                 Operation.GET_HOLDERS,
                 observer,
-                timeoutMs -> {
-                    Caller caller = Callers.current();
-                    Request read = calls.counted(Operation.GET_HOLDERS, LockMapping.holders(request), caller);
-                    return services.core().pipeline().submitUnary(read, caller, Callers.connection(), timeoutMs);
-                },
+                timeoutMs -> requests.submit(Operation.GET_HOLDERS, LockMapping.holders(request), timeoutMs),
                 response -> LockMapping.toProto((Reply.Holders) response.reply())
                         .setHeader(headers.ofRead(request.getRead(), response))
                         .build());
-    }
-
-    private void count(Operation operation, ZnodePath queue) {
-        calls.count(operation, queue.value(), queue.value().length(), Callers.current());
     }
 }

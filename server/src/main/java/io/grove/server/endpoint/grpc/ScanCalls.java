@@ -5,19 +5,20 @@ import io.grove.api.v1.ScanRequest;
 import io.grove.api.v1.ScanResponse;
 import io.grove.server.endpoint.Overloads;
 import io.grove.server.endpoint.StreamTimes;
+import io.grove.server.endpoint.grpc.json.Departures;
 import io.grove.server.endpoint.grpc.mapping.ErrorMapping;
 import io.grove.server.endpoint.grpc.mapping.ReadMapping;
 import io.grove.server.endpoint.grpc.mapping.ReadReplyMapping;
 import io.grove.server.endpoint.grpc.mapping.RejectedException;
 import io.grove.server.metrics.ServerMeters;
 import io.grove.server.pipeline.RequestPipeline;
+import io.grove.server.request.Departure;
 import io.grove.server.request.Operation;
 import io.grove.server.request.Overload;
 import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply;
 import io.grove.server.request.Reply.Rejection;
 import io.grove.server.request.Request;
-import io.grove.server.request.RequestWeight;
 import io.grove.server.request.ServerResponse;
 import io.grove.server.shares.Owner;
 import io.grove.server.shares.Shares;
@@ -66,7 +67,10 @@ final class ScanCalls {
 
     /** The source of the pages. */
     interface Pages {
-        CompletableFuture<ServerResponse> read(Request.Read page, Caller caller);
+        CompletableFuture<ServerResponse> read(Request.Read page, Caller caller, Departure departure);
+
+        /** Records the scan of the current call, once for all its pages. */
+        default void record(Request.Read first) {}
 
         /** The tenant that the pages are charged to; empty if there is none. */
         default String tenantOf(Request.Read page, Caller caller) {
@@ -74,11 +78,17 @@ final class ScanCalls {
         }
 
         /** The pages that a member reads. */
-        static Pages of(RequestPipeline pipeline, long timeoutMs) {
+        static Pages of(CallRequests requests, long timeoutMs) {
+            RequestPipeline pipeline = requests.core().pipeline();
             return new Pages() {
                 @Override
-                public CompletableFuture<ServerResponse> read(Request.Read page, Caller caller) {
-                    return pipeline.submitUnary(page, caller, timeoutMs);
+                public CompletableFuture<ServerResponse> read(Request.Read page, Caller caller, Departure departure) {
+                    return pipeline.submitUnary(page, caller, Owner.ANY_CONNECTION, departure, timeoutMs);
+                }
+
+                @Override
+                public void record(Request.Read first) {
+                    requests.record(Operation.SCAN, first);
                 }
 
                 @Override
@@ -116,14 +126,7 @@ final class ScanCalls {
         try {
             Request.Read first = ReadMapping.UNARY.scan(request);
             Scan scan = new Scan(call, Callers.current(), first);
-            meters.load()
-                    .add(
-                            Callers.current(),
-                            Callers.current().address(),
-                            Operation.SCAN,
-                            first.target(),
-                            RequestWeight.of(first),
-                            ticker.nanos());
+            pages.record(first);
             call.setOnReadyHandler(scan::resume);
             call.setOnCancelHandler(scan::end);
             begin(scan);
@@ -161,6 +164,7 @@ final class ScanCalls {
     private final class Scan {
         private final ServerCallStreamObserver<ScanResponse> call;
         private final Caller caller;
+        private final Departure departure = Departures.current();
         private final long start = ticker.nanos();
         private final AtomicBoolean isEnded = new AtomicBoolean();
 
@@ -192,7 +196,7 @@ final class ScanCalls {
         }
 
         void readPage() {
-            UnaryResponses.onResponse(pages.read(next, caller), executor, this::onPage);
+            UnaryResponses.onResponse(pages.read(next, caller, departure), executor, this::onPage);
         }
 
         private void onPage(ServerResponse response) {

@@ -13,6 +13,7 @@ import io.grove.server.endpoint.grpc.mapping.FieldMapping;
 import io.grove.server.endpoint.grpc.mapping.Headers;
 import io.grove.server.endpoint.grpc.mapping.RejectedException;
 import io.grove.server.endpoint.grpc.mapping.RequestMapping;
+import io.grove.server.pipeline.MemberCore;
 import io.grove.server.pipeline.Proof;
 import io.grove.server.pipeline.SessionStream;
 import io.grove.server.request.CheckedRequest;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * pipeline checks that the first frame, and only the first, opens or attaches.
  */
 final class SessionConnection implements StreamObserver<ConnectRequest> {
+    private final MemberCore core;
     private final SessionStream stream;
     private final StreamTimes times;
     private final MemberAddresses members;
@@ -45,6 +47,7 @@ final class SessionConnection implements StreamObserver<ConnectRequest> {
             Headers headers,
             Executor executor,
             ServerCallStreamObserver<ConnectResponse> call) {
+        core = services.core();
         spans = services.spans();
         times = new StreamTimes(services.meters(), services.ticker(), services.audit(), Callers.current());
         members = new MemberAddresses(services.members()::membership, new Zones(services));
@@ -145,7 +148,8 @@ final class SessionConnection implements StreamObserver<ConnectRequest> {
             RequestSpan span = spans == null
                     ? null
                     : spans.begin(operation.label(), request.getTraceparent(), request.getTracestate());
-            times.started(request.getXid(), operation, decoded, span);
+            boolean isApplied = core.state().sessions().hasApplied(times.session(), request.getWriteNumber());
+            times.started(request.getXid(), operation, decoded, isApplied, span);
         }
         stream.submit(request.getXid(), request.getWriteNumber(), decoded);
     }

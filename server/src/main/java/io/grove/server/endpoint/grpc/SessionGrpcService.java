@@ -31,7 +31,6 @@ import io.grove.server.request.Operation;
 import io.grove.server.request.Reply;
 import io.grove.server.request.Request;
 import io.grove.server.request.ServerResponse;
-import io.grove.tree.Caller;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.Executor;
@@ -43,6 +42,7 @@ final class SessionGrpcService extends SessionServiceGrpc.SessionServiceImplBase
     private static final int LEASE_PERCENT = 98;
 
     private final EndpointServices services;
+    private final CallRequests requests;
     private final UnaryResponses calls;
     private final UnaryResponses heartbeats;
     private final Headers headers;
@@ -61,6 +61,7 @@ final class SessionGrpcService extends SessionServiceGrpc.SessionServiceImplBase
             Executor executor,
             Supplier<Executor> ownLoop) {
         this.services = services;
+        this.requests = new CallRequests(services);
         this.calls = calls;
         this.heartbeats = calls.on(executor);
         this.headers = headers;
@@ -136,7 +137,7 @@ final class SessionGrpcService extends SessionServiceGrpc.SessionServiceImplBase
         calls.run(
                 Operation.WHO_AM_I,
                 observer,
-                timeoutMs -> services.core().pipeline().submitUnary(new Request.WhoAmI(), Callers.current(), timeoutMs),
+                timeoutMs -> requests.submit(Operation.WHO_AM_I, new Request.WhoAmI(), timeoutMs),
                 response -> ReplyMapping.whoAmI((Reply.CallerKnown) response.reply())
                         .setHeader(headers.of(response))
                         .build());
@@ -167,11 +168,7 @@ final class SessionGrpcService extends SessionServiceGrpc.SessionServiceImplBase
         calls.run(
                 mapping.operation(),
                 observer,
-                timeoutMs -> {
-                    Caller caller = Callers.current();
-                    Request write = calls.counted(mapping.operation(), mapping.request(), caller);
-                    return services.core().pipeline().submitUnary(write, caller, Callers.connection(), timeoutMs);
-                },
+                timeoutMs -> requests.submit(mapping.operation(), mapping.request(), timeoutMs),
                 response -> mapping.response(response)
                         .setHeader(headers.of(response))
                         .build());

@@ -1,6 +1,8 @@
 package io.grove.server.endpoint.grpc;
 
+import io.grove.api.v1.SessionServiceGrpc;
 import io.grove.server.metrics.ServerMeters;
+import io.grove.server.request.Operation;
 import io.grove.server.tracing.RequestSpan;
 import io.grove.server.tracing.Spans;
 import io.grpc.Context;
@@ -27,6 +29,10 @@ final class TracedCalls implements ServerInterceptor {
             Metadata.Key.of("traceparent", Metadata.ASCII_STRING_MARSHALLER);
     private static final Metadata.Key<String> TRACESTATE =
             Metadata.Key.of("tracestate", Metadata.ASCII_STRING_MARSHALLER);
+    /** Heartbeats have no spans at any entrance, because they would outnumber the requests of most clients. */
+    private static final String HEARTBEAT =
+            SessionServiceGrpc.getHeartbeatMethod().getFullMethodName();
+
     private static final Context.Key<RequestSpan> SPAN = Context.key("grove-span");
 
     private final Spans spans;
@@ -36,11 +42,11 @@ final class TracedCalls implements ServerInterceptor {
         this.spans = spans;
     }
 
-    /** Names the znode that the current call is about. */
-    static void about(String path) {
+    /** Names the current call's operation, and the znode that it is about. */
+    static void about(Operation operation, String path) {
         RequestSpan span = SPAN.get();
         if (span != null) {
-            span.about(path);
+            span.about(operation.label(), path);
         }
     }
 
@@ -49,7 +55,8 @@ final class TracedCalls implements ServerInterceptor {
             ServerCall<T, R> call, Metadata headers, ServerCallHandler<T, R> next) {
         MethodDescriptor<T, R> method = call.getMethodDescriptor();
         if (!method.getType().clientSendsOneMessage()
-                || !method.getFullMethodName().startsWith("grove.")) {
+                || !method.getFullMethodName().startsWith("grove.")
+                || method.getFullMethodName().equals(HEARTBEAT)) {
             return next.startCall(call, headers);
         }
         RequestSpan span = spans.begin(

@@ -4,9 +4,6 @@ import io.grove.api.v1.TreeServiceGrpc;
 import io.grove.server.endpoint.grpc.mapping.Headers;
 import io.grove.server.endpoint.grpc.mapping.OperationRow;
 import io.grove.server.endpoint.grpc.mapping.Operations;
-import io.grove.server.pipeline.RequestPipeline;
-import io.grove.server.request.Request;
-import io.grove.tree.Caller;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.ServerCalls;
@@ -14,14 +11,14 @@ import io.grpc.stub.StreamObserver;
 
 /** Unary calls on the tree: one method for each row of {@link Operations#UNARY}, and scans. */
 final class TreeGrpcService implements BindableService {
-    private final RequestPipeline pipeline;
+    private final CallRequests requests;
     private final UnaryResponses calls;
     private final Headers headers;
     private final ScanCalls scans;
 
-    TreeGrpcService(RequestPipeline pipeline, UnaryResponses calls, Headers headers, ScanCalls scans) {
+    TreeGrpcService(CallRequests requests, UnaryResponses calls, Headers headers, ScanCalls scans) {
         this.scans = scans;
-        this.pipeline = pipeline;
+        this.requests = requests;
         this.calls = calls;
         this.headers = headers;
     }
@@ -46,11 +43,7 @@ final class TreeGrpcService implements BindableService {
         calls.run(
                 operation.row().label(),
                 observer,
-                timeoutMs -> {
-                    Caller caller = Callers.current();
-                    Request decoded = calls.counted(operation.row().label(), operation.decode(request), caller);
-                    return pipeline.submitUnary(decoded, caller, Callers.connection(), timeoutMs);
-                },
+                timeoutMs -> requests.submit(operation.row().label(), operation.decode(request), timeoutMs),
                 response -> operation.encode(request, response, headers));
     }
 }

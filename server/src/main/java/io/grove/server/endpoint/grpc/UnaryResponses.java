@@ -8,8 +8,6 @@ import io.grove.server.metrics.ServerMeters;
 import io.grove.server.request.Operation;
 import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply.Rejection;
-import io.grove.server.request.Request;
-import io.grove.server.request.RequestWeight;
 import io.grove.server.request.ServerResponse;
 import io.grove.server.time.FollowUp;
 import io.grove.server.time.Ticker;
@@ -37,7 +35,6 @@ final class UnaryResponses {
     private final Ticker ticker;
     private final Executor executor;
     private final long timeoutMs;
-    private final boolean isTracing;
     private final Map<Long, CompletableFuture<ServerResponse>> waiting = new ConcurrentHashMap<>();
     private final AtomicLong lastCall = new AtomicLong();
 
@@ -46,10 +43,8 @@ final class UnaryResponses {
      *
      * @param executor sends the responses that are not immediate, because they complete under the state lock
      * @param timeoutMs time limit for a call without a deadline
-     * @param isTracing whether calls may have spans
      */
-    UnaryResponses(ServerMeters meters, Ticker ticker, Executor executor, long timeoutMs, boolean isTracing) {
-        this.isTracing = isTracing;
+    UnaryResponses(ServerMeters meters, Ticker ticker, Executor executor, long timeoutMs) {
         this.meters = meters;
         this.ticker = ticker;
         this.executor = executor;
@@ -58,26 +53,12 @@ final class UnaryResponses {
 
     /** Handles calls in the same way, but sends their responses on another executor. */
     UnaryResponses on(Executor other) {
-        return new UnaryResponses(meters, ticker, other, timeoutMs, isTracing);
+        return new UnaryResponses(meters, ticker, other, timeoutMs);
     }
 
     /** Translates the message and submits it; rejects with {@link RejectedException}. */
     interface Submission {
         CompletableFuture<ServerResponse> submit(long timeoutMs);
-    }
-
-    /** Records a request and its caller for the load report. Returns the request. */
-    Request counted(Operation operation, Request request, Caller caller) {
-        count(operation, request.target(), RequestWeight.of(request), caller);
-        return request;
-    }
-
-    /** Records a call that is not a single pipeline request, for the load report. */
-    void count(Operation operation, String path, long bytes, Caller caller) {
-        meters.load().add(caller, caller.address(), operation, path, bytes, ticker.nanos());
-        if (isTracing) {
-            TracedCalls.about(path);
-        }
     }
 
     <T> void run(
@@ -99,14 +80,19 @@ final class UnaryResponses {
             FollowUp.run();
         }
         Caller caller = Callers.current();
+        AuditedCall.Facts audit = AuditedCall.current();
+        Consumer<ServerResponse> respond = response -> {
+            audit.responded(response);
+            respond(operation, observer, response.explainedTo(caller), translation, start);
+        };
         if (future.isDone()) {
-            respond(operation, observer, future.join().explainedTo(caller), translation, start);
+            respond.accept(future.join());
         } else {
             long id = lastCall.incrementAndGet();
             waiting.put(id, future);
             onResponse(future, executor, response -> {
                 waiting.remove(id);
-                respond(operation, observer, response.explainedTo(caller), translation, start);
+                respond.accept(response);
             });
         }
     }

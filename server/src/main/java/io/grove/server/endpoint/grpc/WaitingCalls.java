@@ -3,6 +3,7 @@ package io.grove.server.endpoint.grpc;
 import io.grove.api.v1.LockServiceGrpc;
 import io.grove.api.v1.WatchServiceGrpc;
 import io.grove.server.endpoint.EndpointServices;
+import io.grove.server.endpoint.grpc.json.Departures;
 import io.grove.server.endpoint.grpc.mapping.FieldMapping;
 import io.grove.server.longpoll.CallContext;
 import io.grove.server.longpoll.WaitingCall;
@@ -48,6 +49,7 @@ final class WaitingCalls {
                 Callers.current(),
                 Callers.proof(),
                 Callers.connection(),
+                Departures.current(),
                 timeoutMs);
     }
 
@@ -60,7 +62,7 @@ final class WaitingCalls {
             waitMs = Math.min(waitMs, leftMs - Math.min(RESPONSE_MS, leftMs / 4));
         }
         CompletableFuture<ServerResponse> response = call.start(waitMs);
-        Context.current().addListener(cancelled -> call.cancel(), Runnable::run);
+        Departures.current().onLeft(call::cancel);
         return response;
     }
 }

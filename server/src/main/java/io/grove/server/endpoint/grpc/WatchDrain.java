@@ -2,6 +2,7 @@ package io.grove.server.endpoint.grpc;
 
 import io.grove.api.v1.WatchResponse;
 import io.grove.server.endpoint.Overloads;
+import io.grove.server.endpoint.StreamTimes;
 import io.grove.server.endpoint.grpc.mapping.ErrorMapping;
 import io.grove.server.endpoint.grpc.mapping.Headers;
 import io.grove.server.endpoint.grpc.mapping.WatchMapping;
@@ -15,6 +16,7 @@ import io.grove.server.time.ScheduledTask;
 import io.grove.server.watch.WatchEvent;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,21 +31,27 @@ final class WatchDrain {
     private final Headers headers;
     private final ServerMeters meters;
     private final ServerCallStreamObserver<WatchResponse> call;
-    private final Runnable onStop;
+    private final Consumer<String> onFirstFrame;
     private @Nullable WatchStream stream;
     private @Nullable ScheduledTask marks;
     private boolean isStopped;
+    private boolean hasSentFrame;
 
     /** The frame whose events are being sent, one message each, and how many of them are sent. */
     private OutboundFrame.@Nullable Events sending;
 
     private int sent;
 
-    WatchDrain(Headers headers, ServerMeters meters, ServerCallStreamObserver<WatchResponse> call, Runnable onStop) {
+    /** {@code onFirstFrame} receives the result of registering the watch, as a metric label. */
+    WatchDrain(
+            Headers headers,
+            ServerMeters meters,
+            ServerCallStreamObserver<WatchResponse> call,
+            Consumer<String> onFirstFrame) {
         this.headers = headers;
         this.meters = meters;
         this.call = call;
-        this.onStop = onStop;
+        this.onFirstFrame = onFirstFrame;
     }
 
     /**
@@ -81,7 +89,6 @@ final class WatchDrain {
         if (source != null) {
             source.close();
         }
-        onStop.run();
     }
 
     void drain() {
@@ -124,6 +131,13 @@ final class WatchDrain {
     }
 
     private void send(OutboundFrame frame) {
+        if (!hasSentFrame) {
+            hasSentFrame = true;
+            onFirstFrame.accept(
+                    frame instanceof OutboundFrame.Ended ended
+                            ? StreamTimes.result(ended.rejection())
+                            : ServerMeters.OK);
+        }
         if (frame instanceof OutboundFrame.Progress progress) {
             call.onNext(WatchResponse.newBuilder()
                     .setHeader(headers.at(progress.zxid()))

@@ -9,6 +9,7 @@ import io.grove.server.config.Settings;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.Overloads;
 import io.grove.server.endpoint.SerialDrain;
+import io.grove.server.endpoint.StreamTimes;
 import io.grove.server.endpoint.grpc.mapping.ErrorMapping;
 import io.grove.server.endpoint.grpc.mapping.Headers;
 import io.grove.server.endpoint.grpc.mapping.RejectedException;
@@ -25,7 +26,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /** Watches of clients without a session stream. */
 final class WatchGrpcService extends WatchServiceGrpc.WatchServiceImplBase {
@@ -34,10 +35,11 @@ final class WatchGrpcService extends WatchServiceGrpc.WatchServiceImplBase {
     private final WaitingCalls waits;
     private final Headers headers;
     private final Executor executor;
-    private final AtomicInteger streamCount = new AtomicInteger();
+    private final CallRequests requests;
 
     WatchGrpcService(
             EndpointServices services, UnaryResponses calls, WaitingCalls waits, Headers headers, Executor executor) {
+        this.requests = new CallRequests(services);
         this.calls = calls;
         this.waits = waits;
         this.services = services;
@@ -46,11 +48,6 @@ final class WatchGrpcService extends WatchServiceGrpc.WatchServiceImplBase {
                 executor,
                 (task, nanos) -> services.scheduler()
                         .schedule(() -> executor.execute(task), TimeUnit.NANOSECONDS.toMillis(nanos)));
-    }
-
-    /** Number of open streams. */
-    int streamCount() {
-        return streamCount.get();
     }
 
     @Override
@@ -62,7 +59,7 @@ final class WatchGrpcService extends WatchServiceGrpc.WatchServiceImplBase {
                     Watch watch = WatchMapping.watch(request);
                     OptionalLong fromZxid = WatchMapping.fromZxid(request.hasFromZxid(), request.getFromZxid());
                     ClientLimits.admit(fromZxid.isPresent());
-                    calls.counted(Operation.POLL, new Request.AddWatch(watch, fromZxid), Callers.current());
+                    requests.record(Operation.POLL, new Request.AddWatch(watch, fromZxid));
                     return waits.start(new PollCall(waits.context(timeoutMs), watch, fromZxid), request.getWait());
                 },
                 response -> WatchMapping.toResponse((Reply.Polled) response.reply())
@@ -72,6 +69,9 @@ final class WatchGrpcService extends WatchServiceGrpc.WatchServiceImplBase {
 
     @Override
     public void watch(WatchRequest request, StreamObserver<WatchResponse> observer) {
+        long start = services.ticker().nanos();
+        Consumer<String> measure = result -> services.meters()
+                .requestCompleted(Operation.ADD_WATCH, result, services.ticker().nanos() - start);
         Watch watch;
         OptionalLong fromZxid;
         long markEveryMs;
@@ -83,17 +83,19 @@ final class WatchGrpcService extends WatchServiceGrpc.WatchServiceImplBase {
             ClientLimits.admit(fromZxid.isPresent());
         } catch (RejectedException e) {
             Overloads.count(services.meters(), e.rejection());
+            measure.accept(StreamTimes.result(e.rejection()));
             observer.onError(ErrorMapping.toException(e.rejection()));
             return;
         }
+        requests.record(Operation.ADD_WATCH, new Request.AddWatch(watch, fromZxid));
         ServerCallStreamObserver<WatchResponse> call = (ServerCallStreamObserver<WatchResponse>) observer;
-        WatchDrain drain = new WatchDrain(headers, services.meters(), call, streamCount::decrementAndGet);
+        WatchDrain drain = new WatchDrain(headers, services.meters(), call, measure);
         SerialDrain serial = new SerialDrain(executor, drain::drain);
         call.setOnReadyHandler(serial::request);
         call.setOnCancelHandler(drain::stop);
         // The close handler runs even when a bug has ended the call.
         call.setOnCloseHandler(drain::stop);
-        streamCount.incrementAndGet();
+
         WatchStream stream =
                 services.core().pipeline().watch(watch, fromZxid, Callers.current(), Runnable::run, serial::request);
         serial.follow(services.core()::state, stream.outbox());

@@ -2,6 +2,9 @@ package io.grove.server.endpoint.zookeeper;
 
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.RejectionLog;
+import io.grove.server.endpoint.StreamTimes;
+import io.grove.server.metrics.Load;
+import io.grove.server.metrics.ServerMeters;
 import io.grove.server.pipeline.Proof;
 import io.grove.server.request.Consistency;
 import io.grove.server.request.Credential;
@@ -232,6 +235,14 @@ final class ReadOnlyService {
     /** An expensive read runs on another thread, and any read may have to wait for capacity. */
     private void submit(RequestInProgress inProgress, Request request) {
         Caller asking = caller;
+        Object client = session.isNone() ? asking.address() : session;
+        Operation operation = inProgress.opCode().operation();
+        services.meters()
+                .load()
+                .add(
+                        asking,
+                        new Load.Entry(client, operation, false, request.target(), inProgress.bytes()),
+                        receivedNanos);
         CompletableFuture<ServerResponse> later = OverloadRetries.submit(
                 services.scheduler(),
                 timeoutMs,
@@ -250,6 +261,8 @@ final class ReadOnlyService {
         isWaiting = false;
         if (reply instanceof Rejection rejection) {
             log(inProgress.opCode().operation(), request.target(), rejection);
+        } else if (reply != null) {
+            measure(inProgress.opCode().operation(), ServerMeters.OK);
         }
         if (reply == null || (reply instanceof Rejection failed && ErrorCodes.isConnectionLoss(failed.reason()))) {
             end.run();
@@ -267,6 +280,12 @@ final class ReadOnlyService {
     private void log(Operation operation, String path, Rejection rejection) {
         RejectionLog.log(caller, session, operation, path, rejection);
         services.audit().rejected(caller, session, operation, rejection);
+        measure(operation, StreamTimes.result(rejection));
+    }
+
+    /** Requests are handled one at a time, so the last frame is the one that has received its response. */
+    private void measure(Operation operation, String result) {
+        services.meters().requestCompleted(operation, result, services.ticker().nanos() - receivedNanos);
     }
 
     private void respond(RequestInProgress request, Reply reply) {

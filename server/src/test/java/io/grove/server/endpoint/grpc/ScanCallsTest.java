@@ -18,7 +18,6 @@ import io.grove.server.request.Reply;
 import io.grove.server.request.Request;
 import io.grove.server.request.ServerResponse;
 import io.grove.server.sim.SimTime;
-import io.grove.tree.Caller;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.Status;
@@ -57,7 +56,7 @@ class ScanCallsTest {
     @BeforeEach
     void start() throws IOException {
         ScanCalls calls = new ScanCalls(
-                this::read,
+                (page, caller, departure) -> read(page),
                 response -> ResponseHeader.newBuilder().setZxid(response.zxid()).build(),
                 new ServerMeters(new SimpleMeterRegistry()),
                 time,
@@ -84,7 +83,7 @@ class ScanCallsTest {
         server.shutdownNow();
     }
 
-    private CompletableFuture<ServerResponse> read(Request.Read page, Caller caller) {
+    private CompletableFuture<ServerResponse> read(Request.Read page) {
         asked.add(page);
         CompletableFuture<ServerResponse> response = new CompletableFuture<>();
         responses.add(response);

@@ -106,16 +106,16 @@ final class SimEndpoint {
                 member.time(),
                 member.time());
         Headers headers = new Headers(CONFIG.ensemble(), member.log(), member.core()::staleMs);
-        UnaryResponses calls = new UnaryResponses(METERS, member.time(), member.time(), REQUEST_TIMEOUT_MS, false);
+        UnaryResponses calls = new UnaryResponses(METERS, member.time(), member.time(), REQUEST_TIMEOUT_MS);
         ScanCalls scans = new ScanCalls(
-                ScanCalls.Pages.of(member.core().pipeline(), REQUEST_TIMEOUT_MS),
+                ScanCalls.Pages.of(new CallRequests(services), REQUEST_TIMEOUT_MS),
                 headers::of,
                 METERS,
                 member.time(),
                 member.time(),
                 member.time());
         Stream<BindableService> all = Stream.of(
-                new TreeGrpcService(member.core().pipeline(), calls, headers, scans),
+                new TreeGrpcService(new CallRequests(services), calls, headers, scans),
                 new SessionGrpcService(services, calls, headers, member.time(), member::time),
                 new WatchGrpcService(
                         services, calls, new WaitingCalls(services, member.time()), headers, member.time()),

@@ -48,7 +48,7 @@ public final class SimSessionEndpoint {
                 null,
                 clock,
                 clock);
-        UnaryResponses calls = new UnaryResponses(METERS, clock, clock, REQUEST_TIMEOUT_MS, false);
+        UnaryResponses calls = new UnaryResponses(METERS, clock, clock, REQUEST_TIMEOUT_MS);
         service = new SessionGrpcService(
                 services, calls, new Headers(CONFIG.ensemble(), node.log(), node.core()::staleMs), clock, () -> clock);
     }

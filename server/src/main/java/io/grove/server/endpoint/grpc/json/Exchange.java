@@ -15,6 +15,7 @@ import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufUtil;
 import io.grpc.netty.shaded.io.netty.channel.EventLoop;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -49,6 +50,7 @@ final class Exchange implements HttpExchange {
     private final Reservation responseBytes;
     private final ByteString.Output body = ByteString.newOutput();
     private final @Nullable Deadline deadline;
+    private final CompletableFuture<Void> inputEnd = new CompletableFuture<>();
     private final Context.CancellableContext context;
     private @Nullable BodyTimeout bodyTimeout;
     private @Nullable Future<?> callLimit;
@@ -119,11 +121,12 @@ final class Exchange implements HttpExchange {
         responseBytes = new Reservation(budgets.responses());
         String timeout = request.header(JsonCalls.TIMEOUT);
         deadline = timeout == null ? null : Deadline.after(Long.parseLong(timeout), TimeUnit.MILLISECONDS);
+        Context root = Departures.context(inputEnd);
         // Adds 1 ms, because the services round the remaining time down, and must not give up before the client's
         // deadline.
         context = deadline == null
-                ? Context.ROOT.withCancellation()
-                : Context.ROOT.withDeadline(deadline.offset(1, TimeUnit.MILLISECONDS), loop);
+                ? root.withCancellation()
+                : root.withDeadline(deadline.offset(1, TimeUnit.MILLISECONDS), loop);
     }
 
     /**
@@ -198,6 +201,11 @@ final class Exchange implements HttpExchange {
         } else {
             context.run(submission);
         }
+    }
+
+    @Override
+    public void stopWaiting() {
+        inputEnd.complete(null);
     }
 
     private boolean isTimeOver() {

@@ -6,6 +6,7 @@ import io.grove.server.audit.AuditRecord;
 import io.grove.server.request.Reply;
 import io.grove.server.session.SessionConnection;
 import io.grove.session.Session;
+import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
 import java.util.List;
 import java.util.function.Function;
@@ -33,7 +34,7 @@ public final class SessionMapping {
                     connections.apply(List.of(listed.session().id()))) {
                 session.setConnectedHere(true)
                         .setAddress(here.caller().address())
-                        .setUser(user(here));
+                        .setUser(user(here.caller()));
             }
             response.addSessions(session);
         }
@@ -41,8 +42,8 @@ public final class SessionMapping {
     }
 
     /** A client's identities, truncated so that a page of sessions still fits into a message. */
-    public static String user(SessionConnection connection) {
-        return AuditRecord.Client.of(connection.caller()).users().stream()
+    public static String user(Caller caller) {
+        return AuditRecord.Client.of(caller).users().stream()
                 .map(String::valueOf)
                 .collect(Collectors.joining(" "))
                 .replaceFirst("(?s)^(.{200}).+", "$1…");
