@@ -1,9 +1,9 @@
 package io.grove.comparison;
 
-import io.grove.server.time.SystemTicker;
-import io.grove.server.time.Ticker;
 import io.grove.api.v1.LockRequest;
 import io.grove.ensemble.Deadline;
+import io.grove.server.time.SystemTicker;
+import io.grove.server.time.Ticker;
 import io.grpc.ManagedChannel;
 import java.nio.file.Files;
 import java.time.Duration;

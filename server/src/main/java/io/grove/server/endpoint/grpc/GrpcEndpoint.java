@@ -63,7 +63,6 @@ public final class GrpcEndpoint implements AutoCloseable {
     private final Workers parsers = LargeRequests.threads("grove-parse");
     private final HealthStatusManager health = new HealthStatusManager();
     private final UnaryResponses calls;
-
     private final Workers backupWriter = new Workers("grove-backup", 1);
     private final Workers historyWriters = new Workers("grove-history-read", HistoryGrpcService.CALLS_MAX);
     private final Workers historyReplays = Workers.inBackground("grove-history-replay", 1);
