@@ -120,7 +120,7 @@ final class JsonCaller {
     void sendLate(String method, Map<String, ?> request) {
         HttpRequest post = post(method, request);
         long delayMs = random.nextLong(2L << random.nextInt(DELAY_DOUBLINGS));
-        CompletableFuture.delayedExecutor(delayMs, TimeUnit.MILLISECONDS).execute(() -> {
+        CompletableFuture.delayedExecutor(delayMs, TimeUnit.MILLISECONDS, Runnable::run).execute(() -> {
             Future<?> unused = send(post);
         });
     }
