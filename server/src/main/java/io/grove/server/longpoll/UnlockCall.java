@@ -44,11 +44,21 @@ public final class UnlockCall {
             return delete(contender.get());
         }
         return OwnContender.withToken(context.core().state(), session.sessionId(), queue, token)
+                .filter(this::isMeant)
                 .map(elsewhere -> CompletableFuture.completedFuture(ServerResponse.at(
                         response.zxid(),
                         Reply.Rejection.badArguments("the token belongs to the session's contender at the path "
                                 + elsewhere.path().parent() + ", which was not released"))))
                 .orElseGet(() -> unlocked(response));
+    }
+
+    /**
+     * Whether the client must have meant this contender at another path. A commit can create contenders with one token
+     * in several queues, so the call may also be a repeat for one that is gone.
+     */
+    private boolean isMeant(OwnContender elsewhere) {
+        return elsewhere.path().equals(queue)
+                || context.core().latestContenderDeletion(session.sessionId(), queue) < token;
     }
 
     private CompletableFuture<ServerResponse> delete(OwnContender contender) {

@@ -10,6 +10,7 @@ import io.grove.server.state.LocalState;
 import io.grove.server.time.ScheduledTask;
 import io.grove.server.watch.EventBatch;
 import io.grove.server.watch.Replay;
+import io.grove.server.watch.ReplayBudget;
 import io.grove.server.watch.Watch;
 import io.grove.server.watch.WatchEvent;
 import io.grove.server.watch.WatchSink;
@@ -68,14 +69,18 @@ public final class WatchStream implements WatchSink {
         }
         long zxid = fromZxid.orElse(current.zxid());
         outbox.offer(new OutboundFrame.Progress(zxid));
-        Replay replay = state.replayBudget().take(owner(), zxid, watch)
+        ReplayBudget budget = state.replayBudget();
+        Replay replay = budget.take(owner(), zxid, watch)
                 ? state.resume(this, watch, zxid, StreamWatches.REPLAYED_EVENTS_MAX)
                 : state.resync(this, watch);
         isRegistered = !replay.hasMore();
         List<WatchEvent> missed = replay.events();
         if (!missed.isEmpty()) {
             long lastZxid = missed.get(missed.size() - 1).zxid();
-            nextPageAfter = replay.hasMore() ? OptionalLong.of(lastZxid) : OptionalLong.empty();
+            if (replay.hasMore()) {
+                budget.stoppedAt(lastZxid, watch);
+                nextPageAfter = OptionalLong.of(lastZxid);
+            }
             outbox.offer(new OutboundFrame.Events(lastZxid, false, missed));
             closeIfOneShot(lastZxid);
         }

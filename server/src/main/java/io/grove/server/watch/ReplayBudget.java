@@ -39,6 +39,13 @@ public final class ReplayBudget {
         return take(owner, history.changesAfter(fromZxid, watch));
     }
 
+    /** Returns the cost of the changes after a zxid at which the last search, that of this watch, has stopped. */
+    public void stoppedAt(long zxid, Watch watch) {
+        long unread = history.changesAfter(zxid, watch);
+        used -= unread;
+        limiter.giveBack(unread);
+    }
+
     /** Takes the cost of reading this many changes; takes nothing and returns false when too little is left. */
     public boolean take(Owner owner, long cost) {
         if (used + cost > changesMax + history.recorded() - recordedAtFirst || !limiter.take(owner, cost)) {

@@ -53,6 +53,15 @@ public final class ReplayRateLimiter {
         return true;
     }
 
+    /** Returns the part of the last search's capacity that it has not needed. */
+    void giveBack(long changes) {
+        if (changes > 0) {
+            Search last = searches.removeLast();
+            searches.addLast(new Search(last.owner(), last.changes() - changes));
+            usage.add(last.owner(), -changes);
+        }
+    }
+
     private void refill(long changes) {
         long left = changes;
         while (left > 0 && !searches.isEmpty()) {

@@ -214,6 +214,19 @@ class LockCallsTest {
     }
 
     @Test
+    void aRepeatedUnlockSucceedsThoughACommitHasUsedItsTokenInAnotherQueue() {
+        LockClaim claim = claim(1);
+        LockClaim other = SimCalls.claim(claim.session(), "/other", 1);
+        scene.write(claim.session(), new Command.Multi(List.of(claim.creation(), other.creation())));
+        long token = contender(scene.at(0).lock(claim, 0)).token();
+
+        for (int member = 0; member < 2; member++) {
+            assertThat(scene.reply(scene.at(member).unlock(claim, token))).isEqualTo(new Reply.Unlocked());
+        }
+        assertThat(scene.children("/other")).hasSize(1);
+    }
+
+    @Test
     void aLibrarysContenderWithWrongPermitsOnlyDelaysTheOthers() {
         Reply.Contender held = contender(scene.at(0).lock(claim(3), 0));
         LockClaim wrong = claim(4);

@@ -83,6 +83,19 @@ class ReplayBudgetTest {
     }
 
     @Test
+    void aSearchInPagesCostsNoMoreThanOneSearch() {
+        record(1, 100);
+        ReplayRateLimiter rateLimit = new ReplayRateLimiter(time);
+        for (int streams = 0; streams < 10_000; streams++) {
+            ReplayBudget budget = new ReplayBudget(history, rateLimit, 100);
+            for (long zxid = 0; zxid < 100; zxid += 10) {
+                assertThat(budget.take(CLIENT, zxid, BELOW)).isTrue();
+                budget.stoppedAt(zxid + 10, BELOW);
+            }
+        }
+    }
+
+    @Test
     void allStreamsShareTheMembersReplayRateLimit() {
         record(1, 100);
         ReplayRateLimiter rateLimit = new ReplayRateLimiter(time);
