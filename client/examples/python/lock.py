@@ -18,9 +18,12 @@ from http.client import HTTPConnection, HTTPException, HTTPResponse, HTTPSConnec
 from ssl import SSLContext
 from typing import Any
 
+RETRY_LIMIT = 60
+"""The application's deadline for a call in seconds, for the case that heartbeats succeed and the call does not."""
+
 
 class GroveError(Exception):
-    """A failed call. `reason` is Grove's, or OUTCOME_UNKNOWN if no member served the call while the lease lasted."""
+    """A failed call. `reason` is Grove's, or OUTCOME_UNKNOWN if no member served the call in time."""
 
     def __init__(self, reason: str, message: str, metadata: dict[str, str]) -> None:
         """Describe the failure."""
@@ -42,13 +45,21 @@ class Session:
 
     def open(self) -> str:
         """Open the session, and return the zxid of the response."""
-        self.lease_end = time.monotonic() + self.timeout  # Until there is a lease, this only limits the retries.
         opened = self.call("SessionService/OpenSession", timeout=f"{self.timeout:.3f}s")
         self.credential, self.timeout = opened["session"], seconds(opened["timeout"])
         return str(opened["header"]["zxid"])
 
+    def close(self) -> None:
+        """End the session, which releases its locks. If this fails, the session expires instead."""
+        # The lease ends first, because the next holder may start before the response arrives.
+        credential, self.credential, self.lease_end = self.credential, None, 0.0
+        if credential:
+            with contextlib.suppress(GroveError):
+                self.call("SessionService/CloseSession", session=credential)
+
     def call(self, method: str, **request: Any) -> Any:
-        """Make a call that is safe to repeat. After a temporary error, try the next member while the lease lasts."""
+        """Make a call that is safe to repeat. Retry it for the session timeout, and longer while the lease lasts."""
+        began = time.monotonic()
         not_before = dict.fromkeys(self._members, 0.0)
         while True:
             # This is inside the loop because retries can outlast the session's timeout, such as under a rate limit.
@@ -68,9 +79,12 @@ class Session:
                     not_before[member] = time.monotonic() + (int(retry_after) if retry_after.isdigit() else 0)
                 self._members.remove(member)
                 self._members.append(member)
-            if time.monotonic() >= self.lease_end:
+            if time.monotonic() >= max(began + self.timeout, min(self.lease_end, began + RETRY_LIMIT)):
                 raise GroveError("OUTCOME_UNKNOWN", problem, {})
             time.sleep(0.1)
+        is_expired = response.getheader("trailer-grove-reason") == "SESSION_EXPIRED"
+        if is_expired and request.get("session") == self.credential:
+            self.lease_end = 0.0
         result = parse(response, body)
         if method.endswith(("/OpenSession", "/Heartbeat")):
             self.lease_end = sent + result.get("leaseMs", 0) / 1000
@@ -113,7 +127,6 @@ class Hold(Iterator[tuple[int, float]]):
             except GroveError as error:
                 # Once there was a contender, NO_NODE means that it was deleted. Beginning again would hide that loss.
                 if self._contender or "after_zxid" not in error.metadata:
-                    self.close()
                     raise
                 self._after_zxid = error.metadata["after_zxid"]
             if "fencingToken" in self._contender and time.monotonic() < session.lease_end:
@@ -121,10 +134,8 @@ class Hold(Iterator[tuple[int, float]]):
 
     def close(self) -> None:
         """Release the lock. Without this call, or if it fails, the lock is held until the session expires."""
-        if self._session.credential and not self._is_closed:
-            with contextlib.suppress(GroveError):
-                self._session.call("SessionService/CloseSession", session=self._session.credential)
         self._is_closed = True
+        self._session.close()
 
 
 def hold(members: list[str], path: str, timeout: str = "10s", tls: SSLContext | None = None, auth: str = "") -> Hold:

@@ -57,13 +57,27 @@ class SecureMemberTest(unittest.TestCase):
     def test_a_deleted_znode_is_reported(self) -> None:
         """The holder neither continues nor enters the queue again."""
         self.operator.call("TreeService/Delete", path=self.holders()[0]["znode"])
-        self.assertRaisesRegex(GroveError, "NO_NODE", next, self.steps)
+        for _ in range(2):
+            self.assertRaisesRegex(GroveError, "NO_NODE", next, self.steps)
         self.assertEqual(self.holders(), [])
 
     def test_a_killed_session_is_reported(self) -> None:
         """The lease does not cover this."""
         self.operator.call("SessionService/KillSession", sessionId=self.holders()[0]["sessionId"])
         self.assertRaisesRegex(GroveError, "SESSION_EXPIRED", next, self.steps)
+
+    def test_the_lease_ends_with_the_session(self) -> None:
+        """That holds for a closed and for a killed session, but not for the session that kills."""
+        closed, killed = Session(MEMBERS, "30s", TLS, AUTH), Session(MEMBERS, "30s", TLS, AUTH)
+        for session in (closed, killed, self.operator):
+            session.open()
+        closed.close()
+        credential: Any = killed.credential
+        self.operator.call("SessionService/KillSession", sessionId=credential["sessionId"])
+        for session in (killed, self.operator):
+            self.assertRaises(GroveError, session.call, "SessionService/Heartbeat", session=credential)
+        self.assertEqual((closed.lease_end, killed.lease_end), (0, 0))
+        self.assertGreater(self.operator.lease_end, 0)
 
     def test_garbage_collection_does_not_release_the_lock(self) -> None:
         """The caller still relies on the lease."""
@@ -134,15 +148,21 @@ class RetryTest(unittest.TestCase):
         """It has status 429 too, but no Retry-After."""
         self.on_lock = lambda member: error(429, "QUOTA_EXCEEDED")
         self.assertRaisesRegex(GroveError, "^QUOTA_EXCEEDED", next, hold(["a"], "/lock"))
-        self.assertEqual(len(self.times("CloseSession")), 1)
+        self.assertEqual(len(self.times("Lock")), 1)
 
-    def test_the_end_of_the_lease_is_reported(self) -> None:
-        """Until then, the client keeps trying."""
+    def test_an_outage_is_reported_after_a_session_timeout(self) -> None:
+        """Until then, the client keeps trying, because the session may survive the end of its lease."""
         steps = hold(["a", "b"], "/lock")
-        _, until = next(steps)
-        self.is_reachable = False
+        next(steps)
+        self.now, self.is_reachable = 3, False
         self.assertRaisesRegex(GroveError, "OUTCOME_UNKNOWN", next, steps)
-        self.assertAlmostEqual(self.now, until, delta=0.2)
+        self.assertAlmostEqual(self.now, 13, delta=0.2)
+
+    def test_retries_end_though_heartbeats_succeed(self) -> None:
+        """Otherwise a call could hang for as long as the session lives."""
+        self.on_lock = lambda member: (503, "", {})
+        self.assertRaisesRegex(GroveError, "OUTCOME_UNKNOWN", next, hold(["a"], "/lock"))
+        self.assertAlmostEqual(self.now, 60, delta=0.2)
 
     def test_a_token_that_arrives_after_the_lease_is_confirmed_first(self) -> None:
         """The session may have expired meanwhile."""

@@ -39,6 +39,14 @@ fn eventually(condition: impl Fn() -> bool) {
 }
 
 #[test]
+fn every_certificate_of_the_ca_file_is_trusted() {
+    let certificates = read("grove-certs/admin.crt") + &read("grove-certs/ca.crt");
+    let auth = read("secrets/billing.auth");
+    assert!(open_as(Security::new(&certificates, &auth).unwrap()).has_lease());
+    assert!(Security::new(&auth, &auth).is_err());
+}
+
+#[test]
 fn closing_ends_the_lease() {
     let client = open();
     client.lock("/billing/closed", "").unwrap();
@@ -158,6 +166,19 @@ fn heartbeats_continue_under_a_rate_limit() {
     });
     client.lock("/lock", "").unwrap();
     assert!(field(&calls, "Lock", "afterZxid").windows(2).all(|pair| pair[0] == pair[1]));
+}
+
+#[test]
+fn a_lock_that_cannot_be_checked_is_not_held_until_it_can() {
+    let (client, _) = scripted("1s", |method, calls| {
+        let is_limited = method == "GetHolders" && count(calls, "Sync") == 0;
+        is_limited.then(|| error("429 Too Many Requests\r\nRetry-After: 1", "OVERLOADED", json!({})))
+    });
+    client.lock("/lock", "").unwrap();
+    eventually(|| !client.holds("/lock"));
+    assert!(client.has_lease());
+    client.call("TreeService/Sync", json!({})).unwrap();
+    eventually(|| client.holds("/lock"));
 }
 
 #[test]

@@ -2,11 +2,11 @@
 
 use base64::prelude::{BASE64_STANDARD, Engine};
 use serde_json::{Value, json};
-use std::collections::{HashMap, HashSet};
+use std::collections::HashMap;
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::thread;
 use std::time::{Duration, Instant};
-use ureq::tls::{Certificate, RootCerts, TlsConfig};
+use ureq::tls::{PemItem, RootCerts, TlsConfig, parse_pem};
 
 /// An error is Grove's reason, such as `NO_NODE`. If no member served the call in time, it is
 /// `OUTCOME_UNKNOWN: ` and the last problem. That and `SESSION_EXPIRED` leave a write's outcome open.
@@ -27,8 +27,17 @@ pub struct Security {
 impl Security {
     /// Takes the contents of `ca.crt` and of a user's `.auth` file, which is `digest:USER:SECRET`.
     pub fn new(ca: &str, auth: &str) -> Result<Self> {
-        let ca = Certificate::from_pem(ca.as_bytes()).map_err(|error| error.to_string())?;
-        let roots = RootCerts::new_with_certs(&[ca]);
+        // While the CA is being changed, the file has both the old and the new certificate.
+        let mut cas = Vec::new();
+        for item in parse_pem(ca.as_bytes()) {
+            if let PemItem::Certificate(certificate) = item.map_err(|error| error.to_string())? {
+                cas.push(certificate);
+            }
+        }
+        if cas.is_empty() {
+            return Err("the CA file has no certificate".into());
+        }
+        let roots = RootCerts::new_with_certs(&cas);
         let login = auth.trim().strip_prefix("digest:").ok_or("the credential is not digest:USER:SECRET")?;
         Ok(Self {
             tls: Some(TlsConfig::builder().root_certs(roots).build()),
@@ -56,10 +65,14 @@ struct State {
     highest_zxid: i64,
     lease_end: Option<Instant>,
     has_ended: bool,
-    /// The fencing tokens by path, from `lock` until `unlock`.
-    tokens: HashMap<String, Value>,
-    /// Those of the paths whose lock was taken away.
-    lost: HashSet<String>,
+    /// The locks by path, from `lock` until `unlock`.
+    locks: HashMap<String, Held>,
+}
+
+struct Held {
+    token: Value,
+    /// Until when the last check of its znode counts; none once the lock was taken away.
+    checked_until: Option<Instant>,
 }
 
 #[derive(Default)]
@@ -108,13 +121,14 @@ impl Client {
     /// Whether the session cannot have expired, and none of its locks is known to be lost.
     pub fn has_lease(&self) -> bool {
         let state = self.state();
-        state.is_leased() && state.lost.is_empty()
+        state.is_leased() && state.locks.values().all(|held| held.checked_until.is_some())
     }
 
     /// Whether the session holds this lock or leadership. Check this before each step of work.
+    /// It is also false while the lock's znode could not be checked for a session timeout.
     pub fn holds(&self, path: &str) -> bool {
         let state = self.state();
-        state.is_leased() && state.tokens.contains_key(path) && !state.lost.contains(path)
+        state.is_leased() && state.locks.get(path).is_some_and(|held| held.checked_until > Some(Instant::now()))
     }
 
     /// Ends the session, which releases its locks and deletes its registrations.
@@ -176,10 +190,7 @@ impl Client {
 
     /// Releases a lock or the leadership. The session continues, unless only closing it can release the lock.
     pub fn unlock(&self, path: &str) -> Result<()> {
-        let mut state = self.state();
-        state.lost.remove(path);
-        let Some(token) = state.tokens.remove(path) else { return Ok(()) };
-        drop(state);
+        let Some(Held { token, .. }) = self.state().locks.remove(path) else { return Ok(()) };
         match self.in_session("LockService/Unlock", json!({"path": path, "token": token})) {
             Ok(_) => Ok(()),
             Err(failure) => self.abandon(failure),
@@ -197,10 +208,9 @@ impl Client {
     }
 
     fn acquire(&self, path: &str, value: &str, recipe: &str) -> Result {
-        let earlier = self.state().tokens.get(path).cloned();
+        let earlier = self.state().locks.get(path).map(|held| held.token.clone());
         if let Some(token) = earlier {
-            self.check_lock(path, &token)?;
-            return if self.state().lost.contains(path) { Err("NO_NODE".into()) } else { Ok(token) };
+            return self.check_lock(path, &token).map(|()| token);
         }
         // Every repeat has the same `afterZxid`, so a late copy cannot take the lock again after `unlock`.
         let zxid = self.state().highest_zxid;
@@ -212,8 +222,9 @@ impl Client {
                 Ok(_) if !self.state().is_leased() => thread::sleep(RETRY_PAUSE),
                 Ok(lock) if lock["fencingToken"].is_null() => {}
                 Ok(lock) => {
-                    self.state().tokens.insert(path.into(), lock["fencingToken"].clone());
-                    return Ok(lock["fencingToken"].clone());
+                    let (token, checked_until) = (lock["fencingToken"].clone(), Some(Instant::now() + self.timeout));
+                    self.state().locks.insert(path.into(), Held { token: token.clone(), checked_until });
+                    return Ok(token);
                 }
                 // Once there was a contender, NO_NODE means that it was deleted. Beginning again would hide that.
                 Err(failure) if !has_contender && !failure.metadata["after_zxid"].is_null() => {
@@ -240,25 +251,19 @@ impl Client {
 
     /// Notices locks whose znode an operator has deleted, which the lease does not cover.
     fn check_locks(&self) {
-        let tokens = self.state().tokens.clone();
+        let tokens: Vec<_> = self.state().locks.iter().map(|(path, held)| (path.clone(), held.token.clone())).collect();
         for (path, token) in tokens {
             let _ = self.check_lock(&path, &token); // The application learns of a loss from `holds`.
         }
     }
 
     fn check_lock(&self, path: &str, token: &Value) -> Result<()> {
-        let reason = match self.holder(path) {
-            Ok(holder) if holder["fencingToken"] == *token => return Ok(()),
-            Ok(_) => "NO_NODE".into(),
-            Err(reason) if reason.starts_with("OUTCOME_UNKNOWN") => return Err(reason),
-            Err(reason) => reason,
-        };
+        let is_held = self.holder(path)?["fencingToken"] == *token;
         // The application may have released this lock meanwhile, and even taken it again.
-        let mut state = self.state();
-        if state.tokens.get(path) == Some(token) {
-            state.lost.insert(path.into());
+        if let Some(held) = self.state().locks.get_mut(path).filter(|held| held.token == *token) {
+            held.checked_until = is_held.then(|| Instant::now() + self.timeout);
         }
-        Err(reason)
+        if is_held { Ok(()) } else { Err("NO_NODE".into()) }
     }
 
     /// Runs a task four times per session timeout.

@@ -120,9 +120,10 @@ final class JsonCaller {
     void sendLate(String method, Map<String, ?> request) {
         HttpRequest post = post(method, request);
         long delayMs = random.nextLong(2L << random.nextInt(DELAY_DOUBLINGS));
-        CompletableFuture.delayedExecutor(delayMs, TimeUnit.MILLISECONDS, Runnable::run).execute(() -> {
-            Future<?> unused = send(post);
-        });
+        CompletableFuture.delayedExecutor(delayMs, TimeUnit.MILLISECONDS, Runnable::run)
+                .execute(() -> {
+                    Future<?> unused = send(post);
+                });
     }
 
     private HttpRequest post(String method, Map<String, ?> request) {
