@@ -5,6 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.grove.Grove;
 import io.grove.api.internal.net.FreePorts;
+import io.grove.api.v1.PollRequest;
+import io.grove.api.v1.PollResponse;
+import io.grove.api.v1.WatchServiceGrpc;
 import io.grove.client.ClientConfig;
 import io.grove.client.GroveClient;
 import io.grove.client.SessionEvent;
@@ -12,6 +15,8 @@ import io.grove.client.recipe.DistributedLock;
 import io.grove.client.recipe.DistributedLock.Held;
 import io.grove.ensemble.EnsembleLayout;
 import io.grove.ensemble.LocalEnsemble;
+import io.grpc.ManagedChannel;
+import io.grpc.ManagedChannelBuilder;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -25,6 +30,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -48,12 +54,14 @@ class ProxiesIT {
 
     private final List<Process> proxies = new ArrayList<>();
     private final List<GroveClient> clients = new ArrayList<>();
+    private final List<ManagedChannel> channels = new ArrayList<>();
     private final List<String> jsonAddresses = new ArrayList<>();
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     @AfterEach
     void stop() {
+        channels.forEach(ManagedChannel::shutdownNow);
         clients.forEach(GroveClient::close);
         proxies.forEach(Process::destroy);
         proxies.forEach(proxy -> assertThat(proxy.onExit()).succeedsWithin(LONG));
@@ -82,11 +90,17 @@ class ProxiesIT {
             List<CompletableFuture<HttpResponse<String>>> polls = jsonAddresses.stream()
                     .map(address -> post(address, "WatchService/Poll", longestPoll))
                     .toList();
+            PollRequest.Builder longest = PollRequest.newBuilder().setPath("/quiet");
+            longest.getWaitBuilder().setSeconds(60);
+            List<? extends Future<PollResponse>> grpcPolls = channels.stream()
+                    .map(channel -> WatchServiceGrpc.newFutureStub(channel).poll(longest.build()))
+                    .toList();
             await().during(IDLE)
                     .atMost(IDLE.plus(LONG))
                     .until(() -> locks.stream().allMatch(Held::isCertain));
             assertThat(events).as("reconnects").isEmpty();
             polls.forEach(poll -> assertThat(body(poll)).contains("\"events\":[]"));
+            grpcPolls.forEach(poll -> assertThat(poll).succeedsWithin(LONG));
 
             reload(nginx, "HUP");
             reload(haproxy, "USR2");
@@ -175,6 +189,7 @@ class ProxiesIT {
                 .start();
         proxies.add(proxy);
         clients.add(Grove.connect(ClientConfig.of(address).withLearnMembers(false)));
+        channels.add(ManagedChannelBuilder.forTarget(address).usePlaintext().build());
         return proxy;
     }
 
