@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -83,6 +84,26 @@ class AuditLogTest {
 
         Files.write(file, new byte[3]);
         assertThat(log().storedProgress()).isEqualTo(AuditProgress.UNKNOWN);
+    }
+
+    @Test
+    void theProgressFileGrowsOnlyByNewSessionsUntilMostAreOutdated() throws IOException {
+        ProgressFile progress = new ProgressFile(directory());
+        Path file = directory().resolve(ProgressFile.NAME);
+        PersistentSortedMap<SessionId, Long> attached = PersistentSortedMap.empty();
+        List<Long> sizes = new ArrayList<>();
+        for (long zxid = 1; zxid <= 1_500; zxid++) {
+            attached = attached.plus(new SessionId(zxid + 10), 1L).minus(new SessionId(zxid));
+            attached = zxid % 2 == 0 ? attached.plus(new SessionId(zxid + 5), 2L) : attached;
+            progress.write(new AuditProgress(zxid, attached, false));
+            sizes.add(Files.size(file));
+        }
+
+        assertThat(sizes.get(101) - sizes.get(99)).as("three entries").isEqualTo(48);
+        assertThat(sizes).allMatch(size -> size < 20_000);
+        AuditProgress stored = progress.read();
+        assertThat(stored.zxid()).isEqualTo(1_500);
+        attached.forEach((id, epoch) -> assertThat(stored.attached().get(id)).isEqualTo(epoch));
     }
 
     private static List<Long> zxids(AuditPage page) {
