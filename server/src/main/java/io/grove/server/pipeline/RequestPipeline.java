@@ -133,7 +133,7 @@ public final class RequestPipeline {
                 config.get(Settings.REQUESTS_IN_FLIGHT_MAX), config.get(Settings.BYTES_IN_FLIGHT_MAX));
         credentials = new Credentials(state, reads.gate(), admission, config, ports);
         outboxes = new OutboxBudget(config.get(Settings.OUTBOXES_BYTES_MAX), ports.ticker(), ports.scheduler());
-        Throttle throttle = new Throttle(state, ports.scheduler(), ports.ticker(), this::wasAcceptedHere);
+        Throttle throttle = new Throttle(state, ports.scheduler(), ports.ticker(), this::wasCharged);
         tenants = new Tenants(
                 throttle, new TenantSessions(state, writes.internal(), throttle, config.get(Settings.SESSIONS_MAX)));
         watchStreams = new WatchStreams(
@@ -145,8 +145,10 @@ public final class RequestPipeline {
         tenantCalls = new TenantCalls(state, tenants, steps, unaryCalls);
     }
 
-    private boolean wasAcceptedHere(CommandEnvelope write) {
-        return sessions.registry().has(write.sessionId())
+    /** Until its internal session is open, a member is replaying writes that were charged when they were new. */
+    private boolean wasCharged(CommandEnvelope write) {
+        return writes.internal().sessionId().isNone()
+                || sessions.registry().has(write.sessionId())
                 || writes.isOwnSession(write.sessionId())
                 || writes.numbered().isPending(write.sessionId(), write.writeNumber());
     }

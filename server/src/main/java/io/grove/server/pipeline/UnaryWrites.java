@@ -9,6 +9,7 @@ import io.grove.machine.Denials;
 import io.grove.machine.MachineState;
 import io.grove.machine.StandIn;
 import io.grove.server.read.ContactMonitor;
+import io.grove.server.request.Credential;
 import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply;
 import io.grove.server.request.Request;
@@ -129,7 +130,10 @@ final class UnaryWrites {
             return route.send(trial == null ? command : StandIn.after(trial), trial);
         };
         long bytes = command.encodedBytesMax();
-        Bill whole = Billing.of(state.current(), client.caller(), "", write);
+        Bill first = Billing.of(state.current(), client.caller(), "", write);
+        Credential owner = write.owner();
+        Bill whole =
+                owner == null ? first : Billing.ofNumbered(state.current(), owner.sessionId(), write.number(), first);
         Bill bill = whole.kind() == Bill.Kind.DENIED ? whole : Bill.NONE; // TenantCalls charges the other kinds.
         CompletableFuture<ServerResponse> future = steps.afterRateLimit(
                 bill,

@@ -82,11 +82,8 @@ public final class Billing {
         if (!(request instanceof Request.Write write) || write.owner() == null) {
             return bill;
         }
-        SessionId session = write.owner().sessionId();
-        long barriers = NumberedWrites.skipped(state, session, write.number());
-        return barriers == 0
-                ? ofNumbered(state, session, write.number(), bill)
-                : bill.plus(Math.min(barriers, NumberedWrites.SKIPPED_MAX));
+        long barriers = NumberedWrites.skipped(state, write.owner().sessionId(), write.number());
+        return barriers == 0 ? bill : bill.plus(Math.min(barriers, NumberedWrites.SKIPPED_MAX));
     }
 
     /**

@@ -41,7 +41,7 @@ public final class Throttle implements AppliedObserver {
     private final LocalState state;
     private final Scheduler scheduler;
     private final Ticker ticker;
-    private final Predicate<CommandEnvelope> wasAcceptedHere;
+    private final Predicate<CommandEnvelope> wasCharged;
     private final Account ofNoTenant;
 
     /** An account for each tenant that has been active here. */
@@ -57,12 +57,12 @@ public final class Throttle implements AppliedObserver {
     private boolean isStepDue;
     private long policyVersion;
 
-    /** {@code wasAcceptedHere} returns whether this member has accepted a write, and so has already charged it. */
-    public Throttle(LocalState state, Scheduler scheduler, Ticker ticker, Predicate<CommandEnvelope> wasAcceptedHere) {
+    /** {@code wasCharged} returns whether a write needs no charge, such as one that this member has accepted. */
+    public Throttle(LocalState state, Scheduler scheduler, Ticker ticker, Predicate<CommandEnvelope> wasCharged) {
         this.state = state;
         this.scheduler = scheduler;
         this.ticker = ticker;
-        this.wasAcceptedHere = wasAcceptedHere;
+        this.wasCharged = wasCharged;
         this.ofNoTenant = new Account(Bill.NO_TENANT, ticker);
     }
 
@@ -284,7 +284,7 @@ public final class Throttle implements AppliedObserver {
 
         if (applied.envelope().command() instanceof Command.OfClient
                 && applied.isFirstExecution()
-                && !wasAcceptedHere.test(applied.envelope())) {
+                && !wasCharged.test(applied.envelope())) {
             Bill bill = Billing.ofApplied(applied);
             bill.charges().forEach(charge -> account(charge.tenant()).takeAfterwards(0, charge.requests()));
         }

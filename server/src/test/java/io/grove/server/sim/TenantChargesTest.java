@@ -87,6 +87,28 @@ class TenantChargesTest {
     }
 
     @Test
+    void usedNumberWithAWrongSecretIsNoRetry() {
+        limit(1, 1);
+        scene.done(scene.at(0).write(session, 1, TWENTY_SETS));
+        Credential forged = new Credential(session.sessionId(), new byte[32]);
+
+        assertThat(scene.rejection(scene.at(0).write(forged, 1, SET)).reason()).isEqualTo(RejectionReason.OVERLOADED);
+    }
+
+    @Test
+    void restartDoesNotChargeTheReplayedWrites() {
+        limit(1, 50);
+        scene.done(scene.at(0).write(null, 0, TWENTY_SETS));
+        SimNode restarted = scene.at(1).node();
+
+        restarted.crash();
+        restarted.restart();
+        scene.ensemble.time.advance(1_000);
+
+        assertThat(remainingWrites(1)).isGreaterThanOrEqualTo(50);
+    }
+
+    @Test
     void firstWriteOfASessionPassesEvenIfTheSessionCostsMoreThanTheBurst() {
         limit(5, 5);
 
