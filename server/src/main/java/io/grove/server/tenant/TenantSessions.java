@@ -37,7 +37,9 @@ public final class TenantSessions {
     /** The operations of a multi that change nothing. */
     private static final Set<CommandKind> READS = EnumSet.range(CommandKind.CHECK, CommandKind.READ_CHILDREN);
 
-    private static final Set<CommandKind> CONTENT_READS = EnumSet.of(CommandKind.READ_DATA, CommandKind.READ_CHILDREN);
+    /** The reads whose results a session stores. */
+    private static final Set<CommandKind> CONTENT_READS =
+            EnumSet.of(CommandKind.READ_STAT, CommandKind.READ_DATA, CommandKind.READ_CHILDREN);
 
     private final LocalState state;
     private final InternalSession internal;
@@ -75,7 +77,7 @@ public final class TenantSessions {
 
     /**
      * The tenant that a write assigns its session to: the first in which it changes something, or else the caller's
-     * home tenant if the write reads data there, which the session then stores. Null if there is none.
+     * home tenant if the write reads there, because the session then stores the result. Null if there is none.
      */
     public @Nullable Tenant tenantJoinedBy(Command write, Caller caller) {
         MachineState current = state.current();

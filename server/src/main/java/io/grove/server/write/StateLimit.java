@@ -1,5 +1,6 @@
 package io.grove.server.write;
 
+import io.grove.access.Tenant;
 import io.grove.command.Change;
 import io.grove.command.CommandEnvelope;
 import io.grove.machine.Applied;
@@ -23,7 +24,9 @@ import java.util.stream.Stream;
  * count towards a tenant's byte limit, because that would change the results of logged commands, and would reject the
  * writes of a tenant whose sessions only read its data. So the results of each {@linkplain
  * io.grove.machine.OwnedResults owner} have a share of the free space. Beyond it, a write cannot add a large result,
- * and the owner's sessions keep only a few small ones. Thread-safe.
+ * and the owner's sessions keep only a few small ones. Idle streams keep the results of their last burst, so ordinary
+ * clients can store much. The share is therefore as large as that of a tenant's znodes, and smaller only for a tenant
+ * with a byte limit. Thread-safe.
  */
 public final class StateLimit {
     /**
@@ -42,7 +45,7 @@ public final class StateLimit {
     /** A tenant may grow until it holds this multiple of the free space. */
     private static final int TENANT_TIMES_FREE_MAX = 8;
 
-    /** An owner's results may grow until the free space is this multiple of them. */
+    /** The results of a tenant with a byte limit may grow until the free space is this multiple of them. */
     private static final int FREE_TIMES_SHARE = 3;
 
     private final long ownBytesMax;
@@ -93,7 +96,8 @@ public final class StateLimit {
      */
     boolean mayExceedShare(MachineState state, long growthMax, CommandEnvelope write) {
         Footprint now = state.footprint();
-        return now.results() + growthMax > shareBytes(state, now.bytes() + growthMax)
+        return !state.access().tenants().isEmpty()
+                && now.results() + growthMax > smallestShareBytes(now.bytes() + growthMax)
                 && HeapBytes.growthMax(write) - HeapBytes.contentMax(write) > SMALL_RESULT_BYTES;
     }
 
@@ -102,14 +106,24 @@ public final class StateLimit {
         Session session = trial.next().sessions().find(trial.envelope().sessionId());
         return session != null
                 && after.results() > before.results()
-                && after.owned().bytesOfOwner(session) > shareBytes(trial.next(), after.bytes());
+                && after.owned().bytesOfOwner(session) > shareBytes(trial.next(), session);
     }
 
-    /** The share of one owner when the state has this size. It does not shrink to nothing in a full state. */
-    private long shareBytes(MachineState state, long bytes) {
-        return state.access().tenants().isEmpty()
-                ? Long.MAX_VALUE
-                : Math.max(bytesMax() - bytes, reserveBytes()) / FREE_TIMES_SHARE;
+    /** The share of a session's owner. It does not shrink to nothing in a full state. */
+    private long shareBytes(MachineState state, Session session) {
+        if (state.access().tenants().isEmpty()) {
+            return Long.MAX_VALUE;
+        }
+        long bytes = state.footprint().bytes();
+        long free = Math.min(bytesMax() - bytes, Long.MAX_VALUE / TENANT_TIMES_FREE_MAX);
+        long largest = Math.max(free * TENANT_TIMES_FREE_MAX, reserveBytes());
+        Tenant tenant = state.access().tenants().get(session.tenant());
+        long limit = tenant == null ? 0 : tenant.limits().bytes();
+        return limit == 0 ? largest : Math.min(largest, Math.max(limit, smallestShareBytes(bytes)));
+    }
+
+    private long smallestShareBytes(long stateBytes) {
+        return Math.max(bytesMax() - stateBytes, reserveBytes()) / FREE_TIMES_SHARE;
     }
 
     /**
@@ -146,7 +160,7 @@ public final class StateLimit {
     long unacknowledgedMax(MachineState state, Session session) {
         Footprint footprint = state.footprint();
         long owned = footprint.owned().bytesOfOwner(session);
-        long share = shareBytes(state, footprint.bytes());
+        long share = shareBytes(state, session);
         boolean isFull = !mayResultsGrow(footprint);
         if (!isFull && owned <= share) {
             return Long.MAX_VALUE;

@@ -47,10 +47,10 @@ class StoredResultsTest {
                     .with(Settings.REQUEST_BYTES_MAX, 2 * CATALOG_BYTES)
                     .with(Settings.REQUESTS_IN_FLIGHT_MAX, 2_000)
                     .with(Settings.WRITES_IN_FLIGHT_MAX, 1_000));
+    private final SimTenants tenants = new SimTenants(ensemble);
 
     @BeforeEach
     void addTenants() {
-        SimTenants tenants = new SimTenants(ensemble);
         Tenant.Limits limits = new Tenant.Limits(3 * CATALOG_BYTES, 100, 0, 0, 0, 0);
         tenants.apply(SimTenants.edits("shop", SHOP.identities().get(0), limits));
         tenants.apply(SimTenants.edits("billing", BILLING.identities().get(0), limits));
@@ -97,6 +97,29 @@ class StoredResultsTest {
 
         done(pipeline().closeSession(sessions.get(0), SHOP, 1_000));
         assertThat(write(SHOP, sessions.get(19), 3, READ)).isInstanceOf(Reply.Written.class);
+    }
+
+    @Test
+    void aCommitThatOnlyTestsExistenceAssignsItsSessionToTheTenant() {
+        Credential session = open(SHOP);
+
+        write(SHOP, session, 1, new Command.Multi(List.of(new Command.ReadStat(new ZnodePath("/shop")))));
+
+        assertThat(ensemble.oracle.state().sessions().tenantOf(session.sessionId()))
+                .isEqualTo("shop");
+    }
+
+    @Test
+    void withoutAByteLimitResultsMayTakeMostOfTheStateButNotAll() {
+        tenants.apply(SimTenants.edits("shop", SHOP.identities().get(0), Tenant.Limits.NONE));
+        List<Credential> sessions = Stream.generate(() -> open(SHOP)).limit(20).toList();
+        List<Reply> replies =
+                sessions.stream().map(session -> write(SHOP, session, 1, READ)).toList();
+
+        assertThat(replies.subList(0, 15)).hasOnlyElementsOfType(Reply.Written.class);
+        assertThat(reason(replies.get(19))).isEqualTo(RejectionReason.QUOTA_EXCEEDED);
+        assertThat(write(BILLING, null, 0, create("/billing/invoice", 10_000))).isInstanceOf(Reply.Written.class);
+        sessions.forEach(session -> done(pipeline().closeSession(session, SHOP, 1_000)));
     }
 
     @Test
