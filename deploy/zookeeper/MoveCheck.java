@@ -2,7 +2,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.grove.api.internal.net.FreePorts;
 import java.io.BufferedReader;
+import java.io.DataInputStream;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,6 +52,7 @@ public final class MoveCheck {
     private static final List<Integer> SERVERS = List.of(1, 2, 3);
     private static final int SESSION_MS = 30_000;
     private static final int WRITE_EVERY_MS = 10;
+    private static final int CONNECT_REQUEST_BYTES = 28;
     private static final int TOPIC_EVERY_MS = 1_000;
     private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
@@ -60,8 +65,11 @@ public final class MoveCheck {
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
     private final AtomicLong longestGapNanos = new AtomicLong();
+    private final AtomicLong longestPauseNanos = new AtomicLong();
     private final AtomicLong topics = new AtomicLong();
     private volatile boolean isStopping;
+    /** The time that the servers needed to stop while clients had no service. */
+    private long stopsNanos;
 
     private MoveCheck(Path here, Path folder) {
         this.here = here;
@@ -99,6 +107,7 @@ public final class MoveCheck {
         for (int i = 0; i < SERVERS.size(); i++) {
             load.add(threads.submit(this::write));
         }
+        load.add(threads.submit(this::probe));
         String lock = "/lock/" + holder.getChildren().forPath("/lock").get(0);
         List<String> held = List.of(
                 lock,
@@ -130,53 +139,68 @@ public final class MoveCheck {
         }
         require(missing.isEmpty(), "none of " + acknowledged.size() + " acknowledged writes is missing " + missing);
         System.out.printf(
-                "check: with %,d znodes, the longest wait of a client was %.1f s%n",
-                znodes, longestGapNanos.get() / 1e9);
+                "check: with %,d znodes, there was no service for %.2f s, of which the servers needed %.2f s to stop;"
+                        + " a Java client waited for %.1f s%n",
+                znodes, longestPauseNanos.get() / 1e9, stopsNanos / 1e9, longestGapNanos.get() / 1e9);
     }
 
-    /** Runs {@code grove move} and follows its instructions. */
+    /** Runs {@code grove move}, which stops each server with SIGTERM, as systemd does. */
     private void move() throws Exception {
         String members = SERVERS.stream().map(n -> address("client" + n)).collect(Collectors.joining(","));
-        ProcessBuilder builder =
-                new ProcessBuilder(grove(), "move", config(1).toString(), "--servers", members, "--timeout=2m");
+        ProcessBuilder builder = new ProcessBuilder(
+                grove(),
+                "move",
+                config(1).toString(),
+                "--servers",
+                members,
+                "--timeout=2m",
+                "--stop-command",
+                "kill $(printenv PID_$ZOOKEEPER_ID)");
+        for (int n : SERVERS) {
+            builder.environment()
+                    .put("PID_" + n, "" + processes.get("zookeeper" + n).pid());
+        }
         Process command = builder.redirectErrorStream(true).start();
         processes.put("move", command);
         BufferedReader lines = command.inputReader();
+        boolean hasSteppedDown = false;
+        long stoppingNanos = 0;
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
             System.out.println("move: " + line);
-            if (line.matches("next: stop the servers .*, but not yet the leader \\d")) {
-                isStopping = true;
-                String leader = line.substring(line.lastIndexOf(' ') + 1);
-                SERVERS.stream()
-                        .filter(n -> !leader.equals("" + n))
-                        .forEach(n -> processes.get("zookeeper" + n).destroy());
-            } else if (line.startsWith("next: stop the rest")) {
-                SERVERS.forEach(n -> processes.get("zookeeper" + n).destroy());
-            } else if (line.startsWith("next: do not stop the rest")) {
-                startServers();
-            } else if (line.startsWith("next: ") && !line.startsWith("next: do not stop ZooKeeper: the servers")) {
-                throw new IllegalStateException("a script can't follow this instruction: " + line);
+            isStopping |= line.startsWith("stopping ");
+            if (line.startsWith("the switch begins")) {
+                stopsNanos = 0;
+            } else if (line.startsWith("stopping ")) {
+                stoppingNanos = Time.SYSTEM.nanoseconds();
+            } else if (line.endsWith(" is not running")) {
+                stopsNanos += Time.SYSTEM.nanoseconds() - stoppingNanos;
             }
+            hasSteppedDown |= line.contains("the leader stepped down before it answered");
         }
-        require(command.waitFor() == 0, "the command has let Grove serve");
+        // The leader checks its quorum once per tick. The check can fall between the stop and the command's marker.
+        if (command.waitFor() != 0 && hasSteppedDown) {
+            startServers();
+            move();
+        } else {
+            require(command.exitValue() == 0, "the command has let Grove serve");
+        }
     }
 
     private void startZooKeeper() throws IOException {
         String servers = SERVERS.stream()
-                .map(n -> "server.%d=%s:%d%n".formatted(n, address("quorum" + n), port("election" + n)))
+                .map(n -> "server.%d=%s:%d;%s%n"
+                        .formatted(n, address("quorum" + n), port("election" + n), address("zookeeper" + n)))
                 .collect(Collectors.joining());
         for (int n : SERVERS) {
             Path data = Files.createDirectory(folder.resolve("zookeeper" + n));
             Files.writeString(data.resolve("myid"), n + "\n");
             Files.writeString(config(n), """
                     dataDir=%s
-                    clientPort=%d
-                    clientPortAddress=127.0.0.1
                     admin.enableServer=false
                     tickTime=2000
                     initLimit=30
                     syncLimit=5
-                    %s""".formatted(data, port("zookeeper" + n), servers));
+                    %s""".formatted(data, servers));
         }
         startServers();
     }
@@ -281,6 +305,37 @@ public final class MoveCheck {
             }
         }
         return null;
+    }
+
+    /**
+     * Records the longest time in which no server committed a write. It opens sessions, which are writes, at each port
+     * in turn. Unlike ZooKeeper's client, it does not back off after a failure.
+     */
+    private Void probe() throws InterruptedException {
+        long lastNanos = Time.SYSTEM.nanoseconds();
+        for (int turn = 0; !ended.await(WRITE_EVERY_MS, TimeUnit.MILLISECONDS); turn++) {
+            if (opensSession(SERVERS.get(turn % SERVERS.size()))) {
+                longestPauseNanos.accumulateAndGet(isStopping ? Time.SYSTEM.nanoseconds() - lastNanos : 0, Math::max);
+                lastNanos = Time.SYSTEM.nanoseconds();
+            }
+        }
+        return null;
+    }
+
+    private boolean opensSession(int server) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port("zookeeper" + server))) {
+            socket.setSoTimeout(SESSION_MS);
+            // Zeros ask for a new session with the shortest timeout.
+            socket.getOutputStream()
+                    .write(ByteBuffer.allocate(Integer.BYTES + CONNECT_REQUEST_BYTES)
+                            .putInt(CONNECT_REQUEST_BYTES)
+                            .array());
+            DataInputStream response = new DataInputStream(socket.getInputStream());
+            response.skipNBytes(3 * Integer.BYTES); // The length, the protocol version and the timeout.
+            return response.readLong() != 0;
+        } catch (IOException noService) {
+            return false;
+        }
     }
 
     private static void fill(CuratorFramework client, int znodes) throws Exception {

@@ -4,7 +4,9 @@ import io.grove.command.MoveEdit;
 import io.grove.migration.config.Voters;
 import io.grove.migration.file.LogFile;
 import io.grove.migration.file.Transactions;
+import io.grove.migration.remote.Instruction;
 import io.grove.migration.source.Source;
+import io.grove.migration.stop.AutomaticSwitch;
 import io.grove.migration.tree.ForeignTree;
 import io.grove.migration.tree.ForeignZnode;
 import io.grove.migration.tree.Remarks;
@@ -25,6 +27,9 @@ final class Move {
 
     private final MoveSteps steps;
     private final Precondition precondition;
+    /** Null if the operator stops ZooKeeper by hand. */
+    private final @Nullable AutomaticSwitch automatic;
+
     private final boolean isDigestChecked;
     private final Ticker ticker;
     private final Consumer<String> progress;
@@ -54,11 +59,13 @@ final class Move {
     Move(
             MoveSteps steps,
             Precondition precondition,
+            @Nullable AutomaticSwitch automatic,
             boolean isDigestChecked,
             Ticker ticker,
             Consumer<String> progress) {
         this.steps = steps;
         this.precondition = precondition;
+        this.automatic = automatic;
         this.isDigestChecked = isDigestChecked;
         this.ticker = ticker;
         this.progress = progress;
@@ -80,11 +87,16 @@ final class Move {
                     return finish(Objects.requireNonNull(copy), end);
                 }
             }
-            if (copy != null && !items.isEmpty()) {
+            // Before servers are stopped automatically, even an empty step is useful: it shows that Grove can commit.
+            if (copy != null && (automatic != null || !items.isEmpty())) {
                 update(copy);
                 steps.compare(copy.mirror().groveDigest());
             }
-            report(source, items.size(), TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - beganNanos));
+            long lagMs = TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - beganNanos);
+            report(source.instruction(), items.size(), lagMs);
+            if (automatic != null) {
+                automatic.advance(copy != null && lagMs < CAUGHT_UP_MS);
+            }
         }
     }
 
@@ -120,7 +132,7 @@ final class Move {
         ForeignZnode config = current.tree().find(SystemPaths.CONFIG.value());
         if (config != null
                 && config.stat.getMzxid() > firstZxid
-                && !Voters.in(current.tree()).equals(firstVoters)) {
+                && !Voters.in(current.tree()).votesLike(Objects.requireNonNull(firstVoters))) {
             throw new IOException(
                     "a reconfig has changed ZooKeeper's voters: repeat the command with the current configuration");
         }
@@ -144,17 +156,17 @@ final class Move {
         return new Done(tree.count(), tree.sessions().size(), tree.zxid(), end.proof());
     }
 
-    private void report(Source source, int transactions, long lagMs) {
-        String now = source.instruction();
+    private void report(Instruction next, int transactions, long lagMs) {
+        String now = next.text();
         instruction = now.isEmpty() ? "" : instruction;
         boolean isDue = isReportDue();
-        boolean isStop = now.startsWith("stop");
+        boolean isStop = next.isStop();
         // Decides whether to print the operator's next instruction. Warnings wait for the periodic report, because a
         // server that starts or stops is silent for a moment; only a warning during an outage is printed immediately.
         boolean isTime = isStop
                 ? copy != null && (isReady || lagMs < CAUGHT_UP_MS)
-                : isDue || (isReady && now.startsWith("do not stop the rest"));
-        boolean isNew = isTime && !now.isEmpty() && !now.equals(instruction);
+                : isDue || (isReady && next.isObstacleInOutage());
+        boolean isNew = automatic == null && isTime && !now.isEmpty() && !now.equals(instruction);
         if (isNew || isDue) {
             progress.accept(copy == null || now.isEmpty() ? "waiting for ZooKeeper" : state(copy, transactions, lagMs));
         }

@@ -6,9 +6,6 @@ import io.grove.cli.GroveCli;
 import io.grove.cli.JsonLine;
 import io.grove.cli.OutputOptions;
 import io.grove.client.GroveException;
-import io.grove.migration.check.CapacityCheck;
-import io.grove.migration.check.MemberLimits;
-import io.grove.migration.check.SourceLoad;
 import io.grove.migration.config.ServerConfig;
 import io.grove.migration.config.Voters;
 import io.grove.migration.config.ZooCfg;
@@ -20,6 +17,8 @@ import io.grove.migration.source.FollowedEnsemble;
 import io.grove.migration.source.ServerDirectory;
 import io.grove.migration.source.Source;
 import io.grove.migration.source.StandaloneServer;
+import io.grove.migration.stop.AutomaticSwitch;
+import io.grove.migration.stop.SwitchOptions;
 import io.grove.server.time.SystemTicker;
 import io.grove.server.time.Ticker;
 import java.io.IOException;
@@ -43,16 +42,17 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = {
             "Moves a live ZooKeeper 3.4 to 3.9, with its sessions, into an empty ensemble.",
-            "Clients notice only a restart. The command copies and follows the running ZooKeeper, and tells you when"
-                    + " to stop it. Then it verifies that it has all acknowledged writes, and lets Grove serve. Needs"
-                    + " ADMIN on /zookeeper."
+            "Clients notice only a restart. The command copies and follows the running ZooKeeper, and stops it with"
+                    + " --stop-command, or tells you when to stop it. Then it verifies that it has all acknowledged"
+                    + " writes, and lets Grove serve. Needs ADMIN on /zookeeper."
         },
         footer = {
             "",
-            "The command changes nothing in ZooKeeper, and can be repeated after any failure. 'grove move-check' prints"
+            "The command writes nothing to ZooKeeper, and can be repeated after any failure. 'grove move-check' prints"
                     + " the settings that the members need.",
-            "Exit codes: 0 Grove serves, 1 rejected, 2 usage, 3 no connection to Grove, 5 Grove already serves after"
-                    + " an earlier move, but the data could not be compared: do not start ZooKeeper."
+            "Exit codes: 0 Grove serves, 1 rejected, 2 usage, 3 no connection to Grove, 5 Grove serves, but the data"
+                    + " of an earlier move could not be compared, or a stopped server has started again: ZooKeeper must"
+                    + " not run."
         })
 public final class MoveCommand extends BaseCommand {
     @Parameters(
@@ -87,6 +87,9 @@ public final class MoveCommand extends BaseCommand {
     private boolean isDigestIgnored;
 
     @Mixin
+    private final SwitchOptions switching = new SwitchOptions();
+
+    @Mixin
     private final ConnectionOptions connection = new ConnectionOptions();
 
     @Mixin
@@ -96,6 +99,9 @@ public final class MoveCommand extends BaseCommand {
     public Integer call() throws AccessDeniedException, InterruptedException {
         if (!Files.isRegularFile(file)) {
             throw wrongUsage(file + " is not a file: pass a server's configuration file (zoo.cfg)");
+        }
+        if (switching.mistake().isPresent()) {
+            throw wrongUsage(switching.mistake().get());
         }
         // A restarted pod has a new address under the same name.
         Security.setProperty("networkaddress.cache.ttl", "1");
@@ -112,14 +118,7 @@ public final class MoveCommand extends BaseCommand {
             if (before.isFinished()) {
                 return reportFinished(config, survey, before.sourceZxid());
             }
-            try (Source source = source(config, survey, ticker)) {
-                printResult(new Move(steps, capacityCheck(config, survey), !isDigestIgnored, ticker, this::printRemark)
-                        .run(source));
-            } catch (IOException | GroveException | IllegalArgumentException e) {
-                printRemark(steps.recovery());
-                throw e;
-            }
-            return 0;
+            return move(config, survey, steps, ticker);
         } catch (AccessDeniedException e) {
             throw e; // The message is only a path; the error handler shared by all commands adds the explanation.
         } catch (GroveException e) {
@@ -131,16 +130,43 @@ public final class MoveCommand extends BaseCommand {
         }
     }
 
-    private Move.Precondition capacityCheck(ZooCfg config, VoterSurvey survey) {
-        return tree -> {
-            SourceLoad load =
-                    SourceLoad.measure(config, survey.voters().servers().values());
-            load.gaps().forEach(this::printRemark);
-            if (load.isMeasured()) {
-                List<MemberLimits> members = MemberLimits.ofEnsemble(connection.configWithoutSession());
-                CapacityCheck.run(load, tree, members, this::printRemark);
+    private int move(ZooCfg config, VoterSurvey survey, MoveSteps steps, Ticker ticker)
+            throws IOException, InterruptedException {
+        MoveChecks checks =
+                new MoveChecks(config, survey, connection.configWithoutSession(), switching, this::printRemark);
+        List<Voters.Server> restarted;
+        try (Source source = source(config, survey, ticker);
+                AutomaticSwitch automatic =
+                        switching.prepare(source, config, survey.voters(), ticker, this::printRemark)) {
+            Move.Done done;
+            try {
+                done = new Move(steps, checks, automatic, !isDigestIgnored, ticker, this::printRemark).run(source);
+            } catch (IOException | GroveException | IllegalArgumentException e) {
+                Optional.ofNullable(automatic)
+                        .flatMap(AutomaticSwitch::recovery)
+                        .ifPresent(this::printRemark);
+                throw e;
             }
-        };
+            restarted = automatic == null ? List.of() : automatic.finish();
+            if (restarted.isEmpty()) {
+                printResult(done);
+            }
+        } catch (IOException | GroveException | IllegalArgumentException e) {
+            printRemark(steps.recovery());
+            throw e;
+        }
+        if (checks.losesCuratorClients()) {
+            printRemark(
+                    "warning: restart the Curator clients with the members' addresses, or they will not find Grove");
+        }
+        return restarted.isEmpty() ? 0 : reportRestart(restarted);
+    }
+
+    private int reportRestart(List<Voters.Server> restarted) {
+        String problem = "Grove serves, but ZooKeeper has started again: " + restarted
+                + ". Stop it for good at once, because Grove will not get the writes that it accepts";
+        output.output().failure("ZOOKEEPER_RESTARTED", problem, Optional.empty());
+        return GroveCli.DEGRADED;
     }
 
     private void requireUsage(Voters voters) {

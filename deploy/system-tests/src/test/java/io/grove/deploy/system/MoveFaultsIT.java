@@ -46,11 +46,11 @@ class MoveFaultsIT {
             // ZooKeeper can no longer write. From here on, killing the command leaves ZooKeeper unchanged.
             if (victim == Victim.COMMAND) {
                 run.process().kill();
-                restartZooKeeper();
+                old.restartStoppedServers();
                 run = old.move();
                 stopFollowers();
             } else if (victim == Victim.FOLLOWER_OF_ZOOKEEPER) {
-                restartZooKeeper();
+                old.restartStoppedServers();
                 old.awaitWrites();
                 stopFollowers();
             }
@@ -73,7 +73,7 @@ class MoveFaultsIT {
                         : old.followersOf(leader).get(0);
                 old.server(server).kill();
                 old.awaitWrites();
-                restartZooKeeper();
+                old.restartStoppedServers();
             }
             case LEADER_OF_GROVE -> {
                 String leader = old.grove().awaitLeader(Distribution.longDeadline());
@@ -84,15 +84,6 @@ class MoveFaultsIT {
         }
     }
 
-    private void restartZooKeeper() throws Exception {
-        for (int server : MovingZooKeeper.SERVERS) {
-            if (!old.server(server).isAlive()) {
-                old.startServer(server);
-            }
-        }
-        old.awaitLeader();
-    }
-
     /** Follows the command's instructions until the command has proof that ZooKeeper can no longer write. */
     private void stopFollowers() throws Exception {
         int leader = old.awaitLeader();
@@ -101,7 +92,7 @@ class MoveFaultsIT {
             old.server(server).kill();
         }
         if (awaitInstruction("the rest of ZooKeeper").startsWith("do not stop")) {
-            restartZooKeeper();
+            old.restartStoppedServers();
             stopFollowers();
         }
     }

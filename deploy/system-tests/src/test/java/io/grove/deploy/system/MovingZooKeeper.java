@@ -143,6 +143,18 @@ final class MovingZooKeeper implements AutoCloseable {
                 "org.apache.zookeeper.server.quorum.QuorumPeerMain",
                 config(server).toString());
         servers.put(server, ChildProcess.start("zookeeper" + server, builder, directory));
+        Files.writeString(
+                directory.resolve("zookeeper" + server + ".pid"), server(server).pid() + "\n");
+    }
+
+    /** Starts the servers that are not running, and waits until all serve. */
+    void restartStoppedServers() throws Exception {
+        for (int server : SERVERS) {
+            if (!server(server).isAlive()) {
+                startServer(server);
+            }
+        }
+        awaitLeader();
     }
 
     ChildProcess server(int server) {

@@ -1,6 +1,5 @@
 package io.grove.migration.check;
 
-import io.grove.client.ClientConfig;
 import io.grove.client.MemberStatus;
 import io.grove.client.internal.EnsembleSurvey;
 import java.util.List;
@@ -12,14 +11,12 @@ import java.util.OptionalLong;
  * @param whyUnknown why a limit is empty
  */
 public record MemberLimits(String name, OptionalLong watchBytes, OptionalLong connections, String whyUnknown) {
-    /** Queries every member of the ensemble. */
-    public static List<MemberLimits> ofEnsemble(ClientConfig config) {
-        return EnsembleSurvey.of(config, true).members().stream()
-                .map(MemberLimits::of)
-                .toList();
+    /** The limits of every member of the ensemble. */
+    public static List<MemberLimits> of(EnsembleSurvey survey) {
+        return survey.members().stream().map(MemberLimits::ofMember).toList();
     }
 
-    private static MemberLimits of(EnsembleSurvey.Entry member) {
+    private static MemberLimits ofMember(EnsembleSurvey.Entry member) {
         List<MemberStatus.Capacity> all =
                 member.status().map(MemberStatus::capacities).orElse(List.of());
         String whyUnknown = member.status().isPresent() ? "its version does not report them" : member.obstacle();

@@ -7,19 +7,23 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The servers of a ZooKeeper ensemble that have a vote, as its configuration lists them.
  *
  * @param servers by their numbers
  * @param isMajority whether a commit needs more than half of them; not so with groups, weights or an oracle
+ * @param observers the servers that the same configuration lists without a vote
  */
-public record Voters(SortedMap<Long, Server> servers, boolean isMajority) {
+public record Voters(SortedMap<Long, Server> servers, boolean isMajority, List<Server> observers) {
     /**
      * One server.
      *
@@ -39,9 +43,10 @@ public record Voters(SortedMap<Long, Server> servers, boolean isMajority) {
         }
     }
 
-    /** Copies the map. */
+    /** Copies the map and the list. */
     public Voters {
         servers = Collections.unmodifiableSortedMap(new TreeMap<>(servers));
+        observers = List.copyOf(observers);
     }
 
     /** The voters in a file, or in the dynamic configuration that it names. */
@@ -53,6 +58,7 @@ public record Voters(SortedMap<Long, Server> servers, boolean isMajority) {
         }
         ZooCfg lines = dynamic.isEmpty() ? config : ZooCfg.read(config.find(dynamic));
         SortedMap<Long, Server> servers = new TreeMap<>();
+        List<Server> observers = new ArrayList<>();
         boolean isMajority = config.get("oraclePath").isEmpty();
         for (Map.Entry<String, String> line : lines.settings().entrySet()) {
             String key = line.getKey();
@@ -61,12 +67,29 @@ public record Voters(SortedMap<Long, Server> servers, boolean isMajority) {
                 ServerLine parsed = ServerLine.parse(key, line.getValue())
                         .orElseThrow(() -> new IOException(
                                 lines.file() + ": " + key + " is not of the form server.NUMBER=HOST:PORT:PORT"));
-                if (!parsed.isObserver()) {
+                if (parsed.isObserver()) {
+                    observers.add(parsed.server());
+                } else {
                     servers.put(parsed.server().number(), parsed.server());
                 }
             }
         }
-        return new Voters(servers, isMajority);
+        return new Voters(servers, isMajority, observers);
+    }
+
+    /** All servers of the configuration. */
+    public List<Server> withObservers() {
+        return Stream.concat(servers.values().stream(), observers.stream()).toList();
+    }
+
+    /** Whether both have the same voters, whatever their observers are. */
+    public boolean votesLike(Voters other) {
+        return servers.equals(other.servers) && isMajority == other.isMajority;
+    }
+
+    /** Whether the host stands for all addresses of the machine that uses it. */
+    public static boolean isWildcard(String host) {
+        return host.matches("0\\.0\\.0\\.0|\\[[0:]+]");
     }
 
     /**
@@ -77,7 +100,7 @@ public record Voters(SortedMap<Long, Server> servers, boolean isMajority) {
      */
     public void requireAddresses(long here) throws IOException {
         for (Server server : servers.values()) {
-            if (server.number() != here && server.host().matches("0\\.0\\.0\\.0|\\[[0:]+]")) {
+            if (server.number() != here && isWildcard(server.host())) {
                 throw new IOException("server." + server.number() + " has the address " + server.host()
                         + ", which works only on its own machine: put its host name into a copy of the configuration");
             }

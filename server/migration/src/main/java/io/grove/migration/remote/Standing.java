@@ -3,6 +3,7 @@ package io.grove.migration.remote;
 import io.grove.migration.config.Voters;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -143,12 +144,11 @@ public final class Standing {
     }
 
     /**
-     * What the operator has to do next; see {@code Source.instruction}. Asks to stop servers only if enough of them can
-     * be seen to stop to rule out a quorum.
+     * What has to happen next. Asks to stop servers only if enough of them can be seen to stop to rule out a quorum.
      */
-    public synchronized String instruction() {
+    public synchronized Instruction instruction() {
         if (isProven()) {
-            return STOP_REST + ": it can no longer write, and all its writes are here";
+            return toStop(STOP_REST + ": it can no longer write, and all its writes are here", running());
         }
         Set<Long> known = new TreeSet<>(voters.servers().keySet());
         known.removeAll(unknown());
@@ -156,35 +156,59 @@ public final class Standing {
         if (leader < 0) {
             return instructionWithoutLeader(canEndByDirectories);
         }
+        List<Voters.Server> runningFollowers =
+                running().stream().filter(server -> server.number() != leader).toList();
         if (canEndByDirectories) {
-            return "stop all servers of ZooKeeper, at once or with the leader " + leader + " last";
+            return toStop(
+                    "stop all servers of ZooKeeper, at once or with the leader " + leader + " last",
+                    runningFollowers.isEmpty() ? running() : runningFollowers);
         }
         Set<Long> followers = new TreeSet<>(voters.servers().keySet());
         followers.remove(leader);
         known.remove(leader);
         if (getsProposals && !voters.mayCommitWithout(known)) {
-            return "stop the servers " + followers + ", but not yet the leader " + leader;
+            return toStop("stop the servers " + followers + ", but not yet the leader " + leader, runningFollowers);
         }
-        return hasEnoughDirectories || (getsProposals && !voters.mayCommitWithout(followers))
-                ? "do not stop ZooKeeper: the servers " + unknown() + " do not answer, and may still vote. Start them,"
-                        + " or repeat the command with --stopped if you know that they are stopped"
-                : "do not stop ZooKeeper: for this ensemble, repeat the command with the servers' data directories";
+        return Instruction.toLeaveRunning(
+                hasEnoughDirectories || (getsProposals && !voters.mayCommitWithout(followers))
+                        ? "do not stop ZooKeeper: the servers " + unknown() + " do not answer, and may still vote."
+                                + " Start them, or repeat the command with --stopped if you know that they are stopped"
+                        : "do not stop ZooKeeper: for this ensemble, repeat the command with the servers' data"
+                                + " directories");
     }
 
-    private String instructionWithoutLeader(boolean canEndByDirectories) {
-        long running = states.keySet().stream().filter(this::runs).count();
-        int all = voters.servers().size();
-        if (running == 0 || running > (voters.isMajority() ? all / 2 : all - 1)) {
-            return ""; // The move is about to end, or the servers can elect a leader.
+    private Instruction instructionWithoutLeader(boolean canEndByDirectories) {
+        int running = running().size();
+        if (running == 0 || running >= quorumSize()) {
+            return Instruction.WAIT; // The move is about to end, or the servers can elect a leader.
         }
         if (canEndByDirectories) {
-            return STOP_REST + (voters.mayCommitWithout(stopped()) ? "" : ": it can no longer write");
+            return toStop(
+                    STOP_REST + (voters.mayCommitWithout(stopped()) ? "" : ": it can no longer write"), running());
         }
-        return "do not stop the rest of ZooKeeper: "
+        return Instruction.toLeaveRunning("do not stop the rest of ZooKeeper: "
                 + (unknown().isEmpty()
                         ? "the leader stepped down before it answered"
                         : "the servers " + unknown() + " were not seen to stop (see --stopped)")
-                + ". Start the other servers again";
+                + ". Start the other servers again");
+    }
+
+    private Instruction toStop(String text, List<Voters.Server> servers) {
+        return new Instruction(
+                text, servers, servers.subList(0, Math.max(0, running().size() - quorumSize())));
+    }
+
+    private List<Voters.Server> running() {
+        return voters.servers().values().stream()
+                .filter(server -> runs(server.number()))
+                .toList();
+    }
+
+    /** How many servers are certain to form a quorum. With weights, each one may be needed. */
+    private int quorumSize() {
+        return voters.isMajority()
+                ? voters.servers().size() / 2 + 1
+                : voters.servers().size();
     }
 
     /** The number of the marker to send to the leader now with {@link LeaderLink#mark}; 0 for none. */

@@ -3,6 +3,7 @@ package io.grove.migration.remote;
 import io.grove.migration.config.Voters;
 import io.grove.migration.config.ZooCfg;
 import java.io.IOException;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -12,8 +13,9 @@ import java.util.TreeMap;
  * @param voters the voters that the running servers name; the file's voters if no server names any
  * @param isConfirmed whether a running server has named them
  * @param isAnyRunning whether any server has responded
+ * @param configurations what each running server names; the file's configuration if no server names any
  */
-public record VoterSurvey(Voters voters, boolean isConfirmed, boolean isAnyRunning) {
+public record VoterSurvey(Voters voters, boolean isConfirmed, boolean isAnyRunning, List<Voters> configurations) {
     /** Queries the servers, and fails if they disagree. */
     public static VoterSurvey take(ZooCfg config) throws IOException {
         Voters listed = Voters.of(config);
@@ -32,10 +34,10 @@ public record VoterSurvey(Voters voters, boolean isConfirmed, boolean isAnyRunni
                 .findFirst()
                 .orElse(null);
         if (named == null) {
-            return new VoterSurvey(listed, false, !responses.isEmpty());
+            return new VoterSurvey(listed, false, !responses.isEmpty(), List.of(listed));
         }
         SortedMap<Long, Voters.Server> servers = new TreeMap<>(named.servers());
-        Voters voters = new Voters(servers, named.isMajority() && listed.isMajority());
+        Voters voters = new Voters(servers, named.isMajority() && listed.isMajority(), named.observers());
         for (var response : responses.entrySet()) {
             voters.requireNamedBy(response.getKey(), response.getValue());
             // Keeps the address from zoo.cfg, which is known to work from this machine. The server may report its own
@@ -43,6 +45,10 @@ public record VoterSurvey(Voters voters, boolean isConfirmed, boolean isAnyRunni
             servers.computeIfPresent(
                     response.getKey(), (number, own) -> listed.servers().get(number));
         }
-        return new VoterSurvey(new Voters(servers, voters.isMajority()), true, true);
+        return new VoterSurvey(
+                new Voters(servers, voters.isMajority(), voters.observers()),
+                true,
+                true,
+                List.copyOf(responses.values()));
     }
 }

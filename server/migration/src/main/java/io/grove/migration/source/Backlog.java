@@ -13,6 +13,7 @@ final class Backlog {
     private final long bytesMax;
     private List<Source.Item> items = new ArrayList<>();
     private long bytes;
+    private boolean isWoken;
     private @Nullable IOException failure;
 
     Backlog(long bytesMax) {
@@ -36,8 +37,9 @@ final class Backlog {
         return bytes > bytesMax;
     }
 
-    /** Ends the wait for items, so that the consumer can check for other events. */
+    /** Ends the current or next wait for items, so that the consumer can check for other events. */
     synchronized void wake() {
+        isWoken = true;
         notifyAll();
     }
 
@@ -53,9 +55,10 @@ final class Backlog {
     /** Takes all items; waits a moment if there are none. */
     @SuppressWarnings("WaitNotInLoop") // A spurious wakeup is harmless: the caller accepts an empty list.
     synchronized List<Source.Item> take() throws IOException, InterruptedException {
-        if (items.isEmpty() && failure == null) {
+        if (items.isEmpty() && failure == null && !isWoken) {
             wait(WAIT_MS);
         }
+        isWoken = false;
         if (failure != null) {
             throw failure;
         }

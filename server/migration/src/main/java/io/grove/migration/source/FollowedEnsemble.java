@@ -2,6 +2,7 @@ package io.grove.migration.source;
 
 import io.grove.migration.config.Voters;
 import io.grove.migration.remote.AccessDenied;
+import io.grove.migration.remote.Instruction;
 import io.grove.migration.remote.LeaderLink;
 import io.grove.migration.remote.QuorumAccess;
 import io.grove.migration.remote.RunningEnsemble;
@@ -250,6 +251,7 @@ public final class FollowedEnsemble implements Source, ServerMonitor.Listener, L
         if (isNew && state == ServerMonitor.State.STOPPED) {
             progress.accept(server + " is not running");
         }
+        backlog.wake();
     }
 
     @Override
@@ -296,8 +298,18 @@ public final class FollowedEnsemble implements Source, ServerMonitor.Listener, L
     }
 
     @Override
-    public String instruction() {
+    public Instruction instruction() {
         return standing.instruction();
+    }
+
+    @Override
+    public boolean hasStopped(Voters.Server server) {
+        return standing.stopped().contains(server.number());
+    }
+
+    @Override
+    public boolean runs(Voters.Server server) {
+        return standing.runs(server.number());
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.grove.migration.source;
 
+import io.grove.migration.config.Voters;
+import io.grove.migration.remote.Instruction;
 import io.grove.migration.tree.ForeignTree;
 import java.io.IOException;
 import java.util.List;
@@ -35,11 +37,14 @@ public interface Source extends AutoCloseable {
      */
     List<Item> next() throws IOException, InterruptedException;
 
-    /**
-     * What the operator has to do; empty if the operator should wait. Begins with "stop" only if stopping can finish
-     * the move.
-     */
-    String instruction();
+    /** What has to happen to ZooKeeper next. */
+    Instruction instruction();
+
+    /** Whether the voter is known to have stopped. */
+    boolean hasStopped(Voters.Server server);
+
+    /** Whether the voter responds. */
+    boolean runs(Voters.Server server);
 
     @Override
     void close();

@@ -5,6 +5,7 @@ import io.grove.migration.config.Voters;
 import io.grove.migration.config.ZooCfg;
 import io.grove.migration.file.DataDirectory;
 import io.grove.migration.file.LogFile;
+import io.grove.migration.remote.Instruction;
 import io.grove.migration.remote.QuorumAccess;
 import io.grove.migration.remote.ServerMonitor;
 import io.grove.migration.remote.VoterSurvey;
@@ -201,9 +202,7 @@ public final class StandaloneServer implements Source {
         try (Socket socket = QuorumAccess.PLAIN.connect(address, ServerMonitor.RESPONSE_MS)) {
             // A TLS port does not respond to the plaintext srvr command, so an open port is enough.
             wasSeenRunning |= config.get("secureClientPort").equals(String.valueOf(address.getPort()));
-            // ZooKeeper would log an error for a connection that sends nothing.
-            socket.getOutputStream().write(REQUEST);
-            response = new String(socket.getInputStream().readNBytes(1 << 12), StandardCharsets.US_ASCII);
+            response = ask(socket);
         } catch (ConnectException closedPort) {
             return true;
         } catch (UnknownHostException e) {
@@ -226,16 +225,40 @@ public final class StandaloneServer implements Source {
         return false;
     }
 
+    /** Sends {@code srvr}. ZooKeeper would log an error for a connection that sends nothing. */
+    private static String ask(Socket socket) throws IOException {
+        socket.getOutputStream().write(REQUEST);
+        return new String(socket.getInputStream().readNBytes(1 << 12), StandardCharsets.US_ASCII);
+    }
+
     @Override
-    public String instruction() {
+    public Instruction instruction() {
         if (wasStopped) {
-            return "";
+            return Instruction.WAIT;
         }
-        return lacksEvidence()
-                ? "do not stop ZooKeeper yet: it reports no zxid, so " + directory
-                        + " may be an old copy. Write once, or"
-                        + " add a clientPort that answers srvr, or stop it and repeat the command with --stopped"
-                : "stop ZooKeeper";
+        if (lacksEvidence()) {
+            return Instruction.toLeaveRunning("do not stop ZooKeeper yet: it reports no zxid, so " + directory
+                    + " may be an old copy. Write once, or add a clientPort that answers srvr, or stop it and repeat"
+                    + " the command with --stopped");
+        }
+        Voters.Server server =
+                survey.voters().servers().values().stream().findFirst().orElse(Voters.Server.STANDALONE);
+        return new Instruction("stop ZooKeeper", List.of(server), List.of());
+    }
+
+    @Override
+    public boolean hasStopped(Voters.Server server) {
+        return wasStopped;
+    }
+
+    @Override
+    public boolean runs(Voters.Server server) {
+        try (Socket socket = QuorumAccess.PLAIN.connect(address, ServerMonitor.RESPONSE_MS)) {
+            String response = ask(socket);
+            return REPORT.matcher(response).find() && !response.contains(GROVE_VERSION);
+        } catch (IOException silent) {
+            return false;
+        }
     }
 
     @Override

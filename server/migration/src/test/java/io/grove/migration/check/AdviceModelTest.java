@@ -93,11 +93,11 @@ final class AdviceModelTest {
             standing.linked(LEADER, random.nextInt(5) > 0);
             having(Fate.IS_CUT_OFF_LATER).forEach(server -> standing.setState(server, State.SILENT));
             having(Fate.IS_STOPPED_LATER).forEach(this::stop);
-            if (standing.instruction().startsWith("do not stop ZooKeeper")) {
+            if (standing.instruction().text().startsWith("do not stop ZooKeeper")) {
                 assertSound();
                 return "no outage";
             }
-            assertThat(standing.instruction()).as(description).matches("stop (all|the) servers .*");
+            assertThat(standing.instruction().text()).as(description).matches("stop (all|the) servers .*");
             having(Fate.RUNS).stream().filter(server -> server != LEADER).forEach(this::stop);
             long mark = standing.dueMark();
             if (mark != 0 && random.nextBoolean()) {
@@ -105,11 +105,11 @@ final class AdviceModelTest {
             }
             standing.unlinked();
             assertSound();
-            if (standing.instruction().endsWith("Start the other servers again")) {
+            if (standing.instruction().text().endsWith("Start the other servers again")) {
                 assertThat(mark).as("the leader was asked; " + description).isNotZero();
                 return "restart";
             }
-            assertThat(standing.instruction()).as(description).startsWith("stop the rest");
+            assertThat(standing.instruction().text()).as(description).startsWith("stop the rest");
             stop(LEADER);
             assertSound();
             assertThat(standing.isDown()).as(description).isTrue();

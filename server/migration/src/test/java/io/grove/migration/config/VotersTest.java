@@ -130,7 +130,7 @@ class VotersTest {
         standing.setState(2, ServerMonitor.State.STOPPED);
         standing.setState(3, ServerMonitor.State.RUNS);
 
-        assertThat(standing.instruction()).endsWith("Start the other servers again");
+        assertThat(standing.instruction().text()).endsWith("Start the other servers again");
     }
 
     @Test

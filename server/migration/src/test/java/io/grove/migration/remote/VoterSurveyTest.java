@@ -110,7 +110,7 @@ final class VoterSurveyTest {
                     .start()) {
                 await().atMost(TestEnsemble.LONG).until(() -> lines.toString().contains("following the leader"));
 
-                assertThat(source.instruction()).startsWith(advice);
+                assertThat(source.instruction().text()).startsWith(advice);
                 assertThat(lines.toString().contains(down + " is ignored")).isEqualTo(end < 5);
             }
         }
@@ -125,7 +125,7 @@ final class VoterSurveyTest {
         assertThatIOException()
                 .isThrownBy(() -> await().atMost(TestEnsemble.LONG).until(() -> {
                     source.next();
-                    return source.instruction().startsWith("stop");
+                    return source.instruction().text().startsWith("stop");
                 }))
                 .withMessageContaining(message);
     }
@@ -160,6 +160,6 @@ final class VoterSurveyTest {
     @Test
     void anOldServerConfirmsNothing() throws IOException {
         assertThat(VoterSurvey.of(voters(THREE), new TreeMap<>(Map.of(1L, voters("")))))
-                .isEqualTo(new VoterSurvey(voters(THREE), false, true));
+                .isEqualTo(new VoterSurvey(voters(THREE), false, true, List.of(voters(THREE))));
     }
 }

@@ -59,7 +59,7 @@ final class StandaloneServerTest {
             assertThatIOException().isThrownBy(unaware::next).withMessageContaining("--stopped");
 
             assertThat(misled.next()).singleElement().isInstanceOf(Source.Tree.class);
-            assertThat(misled.instruction()).isEmpty();
+            assertThat(misled.instruction().text()).isEmpty();
             write(server);
             assertThatIOException().isThrownBy(misled::next).withMessageContaining("is not stopped");
         }
@@ -115,11 +115,11 @@ final class StandaloneServerTest {
                 server.start();
                 right.next();
                 wrong.next();
-                assertThat(wrong.instruction()).startsWith("do not stop").contains("Write once", "--stopped");
+                assertThat(wrong.instruction().text()).startsWith("do not stop").contains("Write once", "--stopped");
 
                 history.write(live, 1, 0, Map.of("log.100000001", history.log(1, 6)));
                 right.next();
-                assertThat(right.instruction()).isEqualTo("stop ZooKeeper");
+                assertThat(right.instruction().text()).isEqualTo("stop ZooKeeper");
             }
             server.join();
 
@@ -149,7 +149,7 @@ final class StandaloneServerTest {
             Files.writeString(directory.resolve("version-2/currentEpoch"), "3");
 
             assertThat(source.next()).singleElement().isInstanceOf(Source.Tree.class);
-            assertThat(source.instruction()).isEqualTo("stop ZooKeeper");
+            assertThat(source.instruction().text()).isEqualTo("stop ZooKeeper");
         }
         try (Source source = source(directory, FreePorts.next(), true)) {
             assertThatIOException().isThrownBy(source::next).withMessageContaining("is from an ensemble");
