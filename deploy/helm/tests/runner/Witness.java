@@ -14,6 +14,10 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.framework.state.ConnectionState;
+import org.apache.curator.retry.RetryOneTime;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
@@ -40,7 +44,7 @@ final class Witness {
         this.servers = servers;
     }
 
-    /** Each argument is NAME=SERVERS. A name that begins with "zookeeper" gets ZooKeeper's client. */
+    /** Each argument is NAME=SERVERS. A name that begins with "zookeeper" or "curator" gets that client. */
     public static void main(String[] args) {
         var timer = Executors.newScheduledThreadPool(args.length);
         for (String arg : args) {
@@ -58,7 +62,7 @@ final class Witness {
                 session = null;
             }
             if (session == null) {
-                session = name.startsWith("zookeeper") ? new OfZooKeeper() : new OfGrove();
+                session = open();
             }
             if (!hasParent) {
                 session.create("/written");
@@ -78,13 +82,20 @@ final class Witness {
         }
     }
 
+    private Session open() throws IOException, InterruptedException {
+        if (name.startsWith("curator")) {
+            return new OfCurator();
+        }
+        return name.startsWith("zookeeper") ? new OfZooKeeper() : new OfGrove();
+    }
+
     private void say(String text) {
         System.out.println(LocalTime.now(ZoneOffset.UTC).truncatedTo(ChronoUnit.MILLIS) + " " + name + " " + text);
     }
 
     private interface Session {
         /** Creates a znode unless it exists. */
-        void create(String path) throws KeeperException, InterruptedException;
+        void create(String path) throws Exception;
 
         boolean isLost();
 
@@ -109,6 +120,35 @@ final class Witness {
         @Override
         public boolean isLost() {
             return client.state() == SessionState.EXPIRED;
+        }
+
+        @Override
+        public void close() {
+            client.close();
+        }
+    }
+
+    private final class OfCurator implements Session {
+        private final CuratorFramework client;
+        private volatile boolean isLost;
+
+        OfCurator() {
+            client = CuratorFrameworkFactory.newClient(servers, SESSION_MS, SESSION_MS, new RetryOneTime(100));
+            client.getConnectionStateListenable().addListener((same, state) -> {
+                say("is " + state);
+                isLost |= state == ConnectionState.LOST;
+            });
+            client.start();
+        }
+
+        @Override
+        public void create(String path) throws Exception {
+            client.create().orSetData().forPath(path, new byte[100]);
+        }
+
+        @Override
+        public boolean isLost() {
+            return isLost;
         }
 
         @Override

@@ -75,14 +75,20 @@ def _manifest(image: str, clients: dict[str, str]) -> Spec:
 
 
 def _zookeeper_jars() -> list[Path]:
-    """Return the ZooKeeper client jar and its Netty jars, which the build has left in Maven's local repository."""
+    """Return the ZooKeeper client jar, its Netty jars and Curator's, from Maven's local repository."""
     repository = Path.home() / ".m2/repository"
-    (version,) = re.findall(r"<zookeeper\.version>(.*)<", (CHECKOUT / "pom.xml").read_text())
+    pom = (CHECKOUT / "pom.xml").read_text()
+    (version,) = re.findall(r"<zookeeper\.version>(.*)<", pom)
+    (curator,) = re.findall(r"<curator\.version>(.*)<", pom)
     client = repository / f"org/apache/zookeeper/zookeeper/{version}/zookeeper-{version}.jar"
     require(client.exists(), f"{client} is missing; `mvn verify` fetches it")
     parent = repository / f"org/apache/zookeeper/parent/{version}/parent-{version}.pom"
     (netty,) = re.findall(r"<netty\.version>(.*)<", parent.read_text())
-    return [client, *repository.glob(f"io/netty/*/{netty}/*-{netty}.jar")]
+    return [
+        client,
+        *repository.glob(f"io/netty/*/{netty}/*-{netty}.jar"),
+        *repository.glob(f"org/apache/curator/*/{curator}/*-{curator}.jar"),
+    ]
 
 
 def _deliver(namespace: Namespace, directory: Path) -> None:

@@ -1,48 +1,61 @@
-"""Three pods of ZooKeeper hand their service over to Grove during `grove move`, with the commands of the manual."""
+"""Three pods of ZooKeeper hand their clients over to Grove during `grove move`, with the commands of the manual."""
 
 import re
 import shlex
-import subprocess
 
-from runner.basics import CHECKOUT, PATIENTLY, Spec, require, say, until
-from runner.trial import Trial
+from runner.basics import CHECKOUT, Spec, attempt, require, run, say, until
+from runner.trial import CHART, Trial
 from runner.witness import Witness
-from scenarios.from_zookeeper import JAVA, deliver_jars
+from scenarios.from_zookeeper import JAVA, deliver_jars, with_image
 
-PAGE = CHECKOUT / "docs/reference/zookeeper-migration.md"
+PAGE = CHECKOUT / "docs/operate/move-in-kubernetes.md"
 SERVERS = range(3)
 LABELS = {"app.kubernetes.io/name": "zookeeper", "app.kubernetes.io/component": "zookeeper"}
-CONFIG = "dataDir=/data\nclientPort=2181\ntickTime=4000\ninitLimit=30\nsyncLimit=5\nadmin.enableServer=false\n"
-# Starts a ZooKeeper server once all server names resolve, because a server that cannot bind its own name gives up.
-START = """echo "${HOSTNAME##*-}" >/data/myid; echo "$0" >/data/zoo.cfg
-for n in 0 1 2; do until getent hosts "zookeeper-$n.zookeeper-headless"; do sleep 1; done; done
-exec "$@" org.apache.zookeeper.server.quorum.QuorumPeerMain /data/zoo.cfg
+CONFIG_DIRECTORY = "/opt/bitnami/zookeeper/conf"
+# Writes a configuration whose server lines have client ports. It starts the server once its own name resolves, because
+# a server that cannot bind its name gives up.
+START = """echo "$((${HOSTNAME##*-} + 1))" >/data/myid
+printf '%s\\n' dataDir=/data clientPort=2181 tickTime=4000 initLimit=30 syncLimit=5 admin.enableServer=false >"$0"
+for server in $ZOO_SERVERS; do echo "server.${server##*::}=${server%::*};2181"; done >>"$0"
+until getent hosts "$HOSTNAME.zookeeper-headless"; do sleep 1; done
+exec "$@" org.apache.zookeeper.server.quorum.QuorumPeerMain "$0"
 """
+IS_SERVING = "exec 3<>/dev/tcp/127.0.0.1/2181 && echo srvr >&3 && [[ $(cat <&3) == *Mode:* ]]"
 
 
-def zookeeper(image: str, config: str) -> list[Spec]:
+def zookeeper(image: str) -> list[Spec]:
     """Return ZooKeeper's Kubernetes objects. As in common charts, its service names the pods' port `client`."""
+    lines = " ".join(f"zookeeper-{n}.zookeeper-headless:2888:3888::{n + 1}" for n in SERVERS)
     container = {
         "name": "zookeeper",
         "image": image,
-        "command": ["/bin/bash", "-c", START, config, *JAVA, "-Xmx128m"],
+        "command": ["/bin/bash", "-c", START, f"{CONFIG_DIRECTORY}/zoo.cfg", *JAVA, "-Xmx128m"],
+        "env": [{"name": "ZOO_SERVERS", "value": lines}],
         "ports": [{"name": "client", "containerPort": 2181}],
+        "readinessProbe": {"exec": {"command": ["/bin/bash", "-c", IS_SERVING]}, "periodSeconds": 2},
         "resources": {"requests": {"cpu": "100m"}},
         "securityContext": {"allowPrivilegeEscalation": False, "capabilities": {"drop": ["ALL"]}},
-        "volumeMounts": [{"name": "data", "mountPath": "/data"}, {"name": "jars", "mountPath": "/jars"}],
+        "volumeMounts": [
+            {"name": "data", "mountPath": "/data"},
+            {"name": "config", "mountPath": CONFIG_DIRECTORY},
+            {"name": "jars", "mountPath": "/jars"},
+        ],
     }
     jars = {"name": "jars", "persistentVolumeClaim": {"claimName": "jars", "readOnly": True}}
+    user = {"runAsNonRoot": True, "runAsUser": 1001, "fsGroup": 1001}
     pod = {
-        "securityContext": {"runAsNonRoot": True, "runAsUser": 1001, "seccompProfile": {"type": "RuntimeDefault"}},
+        "securityContext": {**user, "seccompProfile": {"type": "RuntimeDefault"}},
         "containers": [container],
-        "volumes": [{"name": "data", "emptyDir": {}}, jars],
+        "volumes": [{"name": "config", "emptyDir": {}}, jars],
     }
+    claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
     servers = {
         "replicas": len(SERVERS),
         "serviceName": "zookeeper-headless",
         "podManagementPolicy": "Parallel",
         "selector": {"matchLabels": LABELS},
         "template": {"metadata": {"labels": LABELS}, "spec": pod},
+        "volumeClaimTemplates": [{"metadata": {"name": "data"}, "spec": claim}],
     }
     service = {"selector": LABELS, "ports": [{"name": "tcp-client", "port": 2181, "targetPort": "client"}]}
     headless = {"selector": LABELS, "clusterIP": "None", "publishNotReadyAddresses": True}
@@ -53,43 +66,42 @@ def zookeeper(image: str, config: str) -> list[Spec]:
     ]
 
 
-def obey(trial: Trial, config: str, switch: list[str]) -> None:
-    """Run `grove move` in a member's pod, and stop the ZooKeeper servers when it asks for that."""
-    trial.namespace.kubectl("exec", "-i", "grove-0", "--", "tee", "/tmp/zoo.cfg", given=config)
-    command = ["kubectl", "-n", trial.namespace.name, "exec", "grove-0", "--", "grove", "move", "/tmp/zoo.cfg"]
-    with subprocess.Popen([*command, PATIENTLY], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as move:
-        try:
-            for line in move.stdout or ():
-                say(line.strip())
-                if found := re.match(r"next: stop the servers \[(\d), (\d)], but not yet the leader (\d)", line):
-                    *followers, leader = (f"zookeeper-{number}" for number in found.groups())
-                    trial.namespace.kubectl(*switch)
-                    trial.delete(*followers)
-                elif line.startswith("next: stop the rest"):
-                    trial.delete(leader)
-                else:
-                    require(not line.startswith("next: do not stop the rest"), "deleted pods cannot start again")
-            require(move.wait() == 0, "the move has failed")
-        finally:
-            move.kill()
+def shell(trial: Trial, script: str) -> list[str]:
+    """Return a command that runs a script in the trial's directory and namespace."""
+    kubectl = f'kubectl() {{ command kubectl -n {trial.namespace.name} "$@"; }}'
+    # The script asks where kubectl is, and must not get the name of the function.
+    located = script.replace("command -v kubectl", "type -P kubectl")
+    return ["bash", "-ec", f"exec 2>&1; cd {shlex.quote(str(trial.directory))}; {kubectl}\n{located}"]
 
 
 def play(trial: Trial) -> None:
-    """Check that ZooKeeper's Java client keeps its session and all its writes."""
-    (block,) = re.findall(r"(?s)```sh\n(kubectl .*?)```", PAGE.read_text())
-    orphan, switch = (shlex.split(line, comments=True)[1:] for line in re.split(r"\n(?=kubectl)", block))
-    config = CONFIG + "".join(f"server.{n}=zookeeper-{n}.zookeeper-headless:2888:3888\n" for n in SERVERS)
+    """Check that ZooKeeper's Java client and Curator keep their sessions and all their writes."""
+    page = PAGE.read_text()
+    values, manifests = re.findall(r"(?s)```yaml\n(.*?)```", page)
+    advertise, prepare, switch = re.findall(r"(?s)```sh\n(.*?)```", page)
+    (restore,) = re.findall(r"`(kubectl replace .*?)`", page)
+    (trial.directory / "values.yaml").write_text(values)
+    (trial.directory / "move.yaml").write_text(with_image(trial, manifests))
     image = f"grove:{trial.options.tag}"
     deliver_jars(trial)
-    for item in zookeeper(image, config):
+    for item in zookeeper(image):
         trial.namespace.apply(item)
-    trial.install()
-    until("ZooKeeper's pods are ready", lambda: trial.is_settled("zookeeper"))
-    witness = Witness(trial.namespace, image, trial.directory, {"zookeeper-service": "zookeeper:2181"})
+    trial.namespace.helm("install", "grove", CHART, *trial.flags(), "-f", trial.directory / "values.yaml")
+    trial.settle()
+    trial.settle("zookeeper")
+    clients = dict.fromkeys(("zookeeper-service", "curator-service"), "zookeeper:2181")
+    witness = Witness(trial.namespace, image, trial.directory, clients)
     trial.cleanup.callback(witness.close)
     witness.await_writes()
-    witness.figures()
 
-    trial.namespace.kubectl(*orphan)
-    obey(trial, config, switch)
+    run(*shell(trial, prepare))
+    early = attempt(*shell(trial, switch))
+    require("Curator clients will not find Grove" in early.stdout, f"without the observers:\n{early.stdout}")
+    run(*shell(trial, restore))
+    until("ZooKeeper's pods are ready", lambda: trial.is_settled("zookeeper"))
+
+    run(*shell(trial, advertise + prepare))
+    witness.await_writes()
+    witness.figures()
+    say(run(*shell(trial, switch)))
     trial.check(witness)

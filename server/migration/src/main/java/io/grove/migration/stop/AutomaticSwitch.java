@@ -65,7 +65,8 @@ public final class AutomaticSwitch implements AutoCloseable {
 
     /** Starts the command that stops a server. */
     interface Stopper {
-        Run start(Voters.Server server) throws IOException;
+        /** {@code isSpare} tells whether ZooKeeper keeps serving without the server. */
+        Run start(Voters.Server server, boolean isSpare) throws IOException;
     }
 
     /** One run of the stop command. */
@@ -155,7 +156,7 @@ public final class AutomaticSwitch implements AutoCloseable {
                 throw restarted(server);
             }
             progress.accept("stopping " + server);
-            stops.add(new Stop(server, stopper.start(server), ticker.nanos() + timeout.toNanos()));
+            stops.add(new Stop(server, stopper.start(server, !isOutage), ticker.nanos() + timeout.toNanos()));
         }
     }
 

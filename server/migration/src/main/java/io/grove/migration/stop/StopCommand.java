@@ -63,11 +63,12 @@ final class StopCommand implements AutomaticSwitch.Stopper {
     }
 
     @Override
-    public AutomaticSwitch.Run start(Voters.Server server) throws IOException {
+    public AutomaticSwitch.Run start(Voters.Server server, boolean isSpare) throws IOException {
         ProcessBuilder builder =
                 new ProcessBuilder(IS_UNIX ? List.of("/bin/sh", "-c", text) : List.of("cmd", "/c", text));
         builder.environment().put("ZOOKEEPER_ID", Long.toString(server.number()));
         builder.environment().put("ZOOKEEPER_HOST", host(server));
+        builder.environment().put("ZOOKEEPER_SPARE", Boolean.toString(isSpare));
         Process process = builder.redirectErrorStream(true).start();
         process.getOutputStream().close();
         Thread reader = Daemons.create("grove-stop-" + server.number(), () -> forward(process, server));

@@ -237,12 +237,15 @@ final class AutomaticSwitchTest {
         }
 
         @Override
-        public AutomaticSwitch.Run start(Voters.Server server) {
+        public AutomaticSwitch.Run start(Voters.Server server, boolean isSpare) {
             long number = server.number();
             started.computeIfAbsent(nowMs, time -> new ArrayList<>()).add(number);
             Behavior behavior = behaviors.getOrDefault(number, Behavior.STOPS);
             if (behavior.stops) {
                 stop(number);
+            }
+            if (behavior.stops && voters.isMajority() && number != 1) {
+                assertThat(isSpare).isEqualTo(outageBeganMs < 0);
             }
             return new AutomaticSwitch.Run() {
                 @Override

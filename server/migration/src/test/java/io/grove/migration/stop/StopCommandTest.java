@@ -31,13 +31,14 @@ final class StopCommandTest {
     @ParameterizedTest
     @CsvSource({"zk-0.zk_headless.example.,zk-0.zk_headless.example.", "192.0.2.1,192.0.2.1", "[fe80::1%a],fe80::1%a"})
     void theCommandGetsTheServerAndNoInput(String host, String passed) throws IOException {
-        AutomaticSwitch.Run run = new StopCommand("cat; echo $ZOOKEEPER_ID $ZOOKEEPER_HOST >&2; exit 3", printed::add)
-                .start(server(host));
+        AutomaticSwitch.Run run = new StopCommand(
+                        "cat; echo $ZOOKEEPER_SPARE $ZOOKEEPER_ID $ZOOKEEPER_HOST >&2; exit 3", printed::add)
+                .start(server(host), true);
 
         await().atMost(LONG).until(() -> run.exitCode().isPresent() && !printed.isEmpty());
 
         assertThat(run.exitCode()).hasValue(3);
-        assertThat(printed).containsExactly("stop command for server 7: 7 " + passed);
+        assertThat(printed).containsExactly("stop command for server 7: true 7 " + passed);
     }
 
     @ParameterizedTest
@@ -60,7 +61,8 @@ final class StopCommandTest {
 
     @Test
     void closingKillsTheCommandWithItsChildren() throws IOException {
-        AutomaticSwitch.Run run = new StopCommand("sleep 600 & echo $!; wait", printed::add).start(server("zk1"));
+        AutomaticSwitch.Run run =
+                new StopCommand("sleep 600 & echo $!; wait", printed::add).start(server("zk1"), false);
         await().atMost(LONG).until(() -> !printed.isEmpty());
         ProcessHandle child = ProcessHandle.of(Long.parseLong(printed.get(0).replaceFirst(".* ", "")))
                 .orElseThrow();
