@@ -78,8 +78,7 @@ def play(trial: Trial) -> None:
     """Check that ZooKeeper's Java client and Curator keep their sessions and all their writes."""
     page = PAGE.read_text()
     values, manifests = re.findall(r"(?s)```yaml\n(.*?)```", page)
-    advertise, prepare, switch = re.findall(r"(?s)```sh\n(.*?)```", page)
-    (restore,) = re.findall(r"`(kubectl replace .*?)`", page)
+    advertise, prepare, switch, restore = re.findall(r"(?s)```sh\n(.*?)```", page)
     (trial.directory / "values.yaml").write_text(values)
     (trial.directory / "move.yaml").write_text(with_image(trial, manifests))
     image = f"grove:{trial.options.tag}"
@@ -95,9 +94,14 @@ def play(trial: Trial) -> None:
     witness.await_writes()
 
     run(*shell(trial, prepare))
+    service = trial.namespace.get("service", "zookeeper")["spec"]
     early = attempt(*shell(trial, switch))
     require("Curator clients will not find Grove" in early.stdout, f"without the observers:\n{early.stdout}")
+    # A switch that fails later has also changed the Service.
+    half_done = ["ZOOKEEPER_SPARE=false", "ZOOKEEPER_HOST=zookeeper-0"]
+    trial.namespace.kubectl("exec", "move", "--", "env", *half_done, "sh", "/move/stop")
     run(*shell(trial, restore))
+    require(trial.namespace.get("service", "zookeeper")["spec"] == service, "the Service is not as before")
     until("ZooKeeper's pods are ready", lambda: trial.is_settled("zookeeper"))
 
     run(*shell(trial, advertise + prepare))
