@@ -6,6 +6,8 @@ import io.grove.cli.GroveCli;
 import io.grove.cli.OutputOptions;
 import io.grove.migration.check.ClientNeeds;
 import io.grove.migration.check.MoveAdvice;
+import io.grove.migration.check.OperationsTranslation;
+import io.grove.migration.check.RemainingSettings;
 import io.grove.migration.check.SecurityTranslation;
 import io.grove.migration.check.ServerList;
 import io.grove.migration.check.SourceLoad;
@@ -113,12 +115,14 @@ public final class MoveCheckCommand extends BaseCommand {
                     file + " is not a ZooKeeper configuration: it has none of " + String.join(", ", USUAL_KEYS));
         }
         Optional<ServerConfig> directories = directories(config);
-        ZooSettings zoo = new ZooSettings(config, flags(advice));
+        JvmFlags flags = flags(advice);
+        ZooSettings zoo = new ZooSettings(config, flags);
         int members = ServerList.translate(
                 zoo, directories.isEmpty() ? "" : myId(directories.get().snapshots()), advice);
         Translation translation = new Translation(zoo, advice);
         translation.limits();
-        new SecurityTranslation(zoo, advice).translate();
+        new SecurityTranslation(zoo, advice).translate(flags);
+        new OperationsTranslation(zoo, advice).translate(flags);
         TreeNeeds needs = new TreeNeeds();
         SourceLoad load = new SourceLoad();
         if (isSettingsOnly) {
@@ -146,7 +150,7 @@ public final class MoveCheckCommand extends BaseCommand {
             advice.remark(clients.summary());
         }
         long heapBytes = needs.advise(translation.number("jute.maxbuffer").orElse(0), clients, advice);
-        translation.rest();
+        RemainingSettings.report(zoo, advice);
         tryOut(advice, heapBytes);
         return heapBytes;
     }

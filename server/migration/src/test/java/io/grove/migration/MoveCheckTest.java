@@ -47,6 +47,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs {@code move-check} on realistic configuration files. */
 final class MoveCheckTest {
+    private static final String PROMETHEUS =
+            "metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider";
     private static final String SECURED = """
             tickTime=400
             initLimit=10
@@ -194,6 +196,91 @@ final class MoveCheckTest {
         check(lines.replace(' ', '\n'), "--settings-only");
 
         assertThat(out.toString().lines()).anyMatch(line -> line.startsWith("# DECIDE: ") && line.contains(named));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "tickTime=2000 | TO DO: admin.snapshot.enabled",
+                "tickTime=2000 | TO DO: admin.restore.enabled",
+                "tickTime=2000 | TO DO: admin.serverPort",
+                "admin.commandURL=/zk | TO DO: admin.commandURL",
+                "admin.needClientAuth=true | DECIDE: admin.needClientAuth",
+                "admin.portUnification=true | DECIDE: admin.portUnification",
+                "IPAuthenticationProvider.usexforwardedfor=true | DECIDE: IPAuthenticationProvider",
+                "audit.enable=true | TO DO: audit.enable",
+                "audit.enable=true audit.impl.class=com.example.Logger | DECIDE: audit.impl.class",
+                "metricsProvider.className=com.example.Provider | DECIDE: metricsProvider.className",
+                PROMETHEUS + " | deploy/monitoring/zookeeper.yaml",
+                PROMETHEUS + " metricsProvider.httpHost=127.0.0.1 | DECIDE: metricsProvider.httpHost",
+                PROMETHEUS + " metricsProvider.ssl.need.client.auth=true | DECIDE: metricsProvider.ssl",
+                "forceSync=no | TO DO: forceSync",
+                "fips-mode=true | TO DO: fips-mode",
+                "ssl.protocol=TLSv1.3 | DECIDE: ssl.protocol",
+                "ssl.clientHostnameVerification=true | DECIDE: ssl.clientHostnameVerification",
+                "serverCnxnFactory=com.example.Factory | DECIDE: serverCnxnFactory",
+                "watchManagerName=com.example.Manager | DECIDE: watchManagerName",
+                "admin.future=1 | DECIDE: admin.future is not known",
+                "leaderFuture=1 | DECIDE: leaderFuture is not known",
+                "quorum.auth.future=1 | DECIDE: quorum.auth.future is not known",
+                "ssl.keyStore.future=1 | DECIDE: ssl.keyStore.future is not known"
+            })
+    void settingsThatASiteMayRelyOnAreReported(String lines, String finding) throws IOException {
+        int exitCode = check(lines.replace(' ', '\n'), "--settings-only");
+
+        assertThat(out.toString()).contains(finding);
+        assertThat(exitCode).isEqualTo(finding.startsWith("DECIDE") ? GroveCli.REFUSED : 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "admin.enableServer=false admin.snapshot.enabled=true admin.needClientAuth=true | admin.",
+                "admin.snapshot.enabled=false | admin.snapshot",
+                "admin.restore.enabled=false | admin.restore",
+                "admin.commandURL=/commands | admin.commandURL",
+                "audit.enable=false audit.impl.class=com.example.Logger | audit",
+                "metricsProvider.className=org.apache.zookeeper.metrics.impl.DefaultMetricsProvider | metricsProvider",
+                "clientPortAddress=127.0.0.1 admin.serverAddress=127.0.0.1 | admin.serverAddress",
+                "forceSync=yes | forceSync",
+                "fips-mode=false | fips-mode",
+                "ssl.protocol=TLSv1.2 | ssl.protocol"
+            })
+    void settingsWithoutAnEffectNeedNoAction(String lines, String named) throws IOException {
+        assertThat(check(lines.replace(' ', '\n'), "--settings-only")).isZero();
+
+        assertThat(steps()).noneMatch(step -> step.contains(named));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "JMXPORT=9010 | TO DO: -Dcom.sun.management.jmxremote.port",
+                "JVMFLAGS=-Dcom.sun.management.jmxremote.port=$PORT | TO DO: -Dcom.sun.management.jmxremote.port",
+                "JVMFLAGS=-javaagent:$LIB/exporter.jar=7071:SECRET | TO DO: -javaagent",
+                "JVMFLAGS=-Djavax.net.ssl.trustStorePassword=SECRET | GROVE_JAVA_OPTS: -Djavax.net.ssl.trustStore",
+                "JVMFLAGS=-Dcom.sun.net.ssl.checkRevocation=true | DECIDE: com.sun.net.ssl.checkRevocation"
+            })
+    void jvmFlagsThatASiteMayRelyOnAreReported(String script, String finding) throws IOException {
+        Files.writeString(directory.resolve("java.env"), script);
+
+        int exitCode = check("", "--settings-only");
+
+        assertThat(out.toString()).contains(finding).doesNotContain("SECRET");
+        assertThat(exitCode).isEqualTo(finding.startsWith("DECIDE") ? GroveCli.REFUSED : 0);
+    }
+
+    @Test
+    void theFlagsThatZooKeepersScriptAlwaysSetsNeedNoAction() throws IOException {
+        String flags = "-Dzookeeper.log.dir=/logs -Dzookeeper.log.file=zookeeper.log -XX:+HeapDumpOnOutOfMemoryError"
+                + " -Xmx1000m -Dcom.sun.management.jmxremote -Dcom.sun.management.jmxremote.local.only=false";
+
+        assertThat(check("", "--settings-only", "--jvm-flags=" + flags)).isZero();
+
+        assertThat(steps()).noneMatch(step -> step.contains("JMX") || step.contains("GROVE_JAVA_OPTS"));
     }
 
     @Test
@@ -360,6 +447,10 @@ final class MoveCheckTest {
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
                 .execute(arguments.toArray(String[]::new));
+    }
+
+    private List<String> steps() {
+        return out.toString().lines().filter(line -> line.startsWith("# TO DO: ")).toList();
     }
 
     private GroveConfig loaded() throws IOException, ConfigException {

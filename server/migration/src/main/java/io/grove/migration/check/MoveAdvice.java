@@ -36,6 +36,12 @@ public final class MoveAdvice {
         settings.put(key, new Line(value, reason));
     }
 
+    /** The value of a setting that was added; otherwise empty. */
+    String value(Setting<?> setting) {
+        Line line = settings.get(setting.key());
+        return line == null ? "" : line.value();
+    }
+
     private static boolean isAllowed(Setting<?> setting, String text) {
         try {
             Object unused = setting.parser().apply(text);

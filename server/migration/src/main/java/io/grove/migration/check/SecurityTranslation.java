@@ -1,5 +1,6 @@
 package io.grove.migration.check;
 
+import io.grove.migration.config.JvmFlags;
 import io.grove.migration.config.ZooSettings;
 import io.grove.migration.tree.Remarks;
 import io.grove.server.config.SaslSettings;
@@ -19,6 +20,8 @@ import java.util.regex.Pattern;
 public final class SecurityTranslation {
     private static final Pattern BUILT_IN =
             Pattern.compile("org\\.apache\\.zookeeper\\.server\\.auth\\.(SASL|X509|IP|Digest)AuthenticationProvider");
+    private static final Pattern JVM_SECURITY =
+            Pattern.compile("-D(javax?\\.security|javax\\.net\\.ssl|jdk\\.tls|sun\\.security)\\.[\\w.]+");
     private static final String PASSWORD_DIRECTORY = "/etc/grove/";
 
     private final ZooSettings zoo;
@@ -29,7 +32,8 @@ public final class SecurityTranslation {
         this.advice = advice;
     }
 
-    public void translate() throws IOException {
+    public void translate(JvmFlags flags) throws IOException {
+        jvmSecurity(flags);
         clientTls();
         peerTls();
         digests();
@@ -69,6 +73,21 @@ public final class SecurityTranslation {
                     Settings.AUTHENTICATION_REQUIRED,
                     true,
                     needsSasl ? "sessionRequireClientSASLAuth" : "enforce.auth.enabled");
+        }
+    }
+
+    /** Reports the flags that change TLS or Kerberos in the JVM itself, and so are not settings of ZooKeeper. */
+    private void jvmSecurity(JvmFlags flags) {
+        List<String> names = flags.names().stream()
+                .filter(JVM_SECURITY.asMatchPredicate())
+                .filter(flag -> !ZooSettings.isRelevant(flag.substring("-D".length())))
+                .toList();
+        if (!names.isEmpty()) {
+            advice.step("these flags change the JVM's security, so add those that members need to GROVE_JAVA_OPTS: "
+                    + String.join(", ", names));
+        }
+        if (zoo.takeSwitch("fips-mode")) {
+            advice.step("fips-mode: members have no FIPS mode, so check their TLS and SASL against your requirements");
         }
     }
 
@@ -123,7 +142,7 @@ public final class SecurityTranslation {
                         List.of(TlsSettings.PEER_TLS_TRUST_FILE))) {
             advice.set(TlsSettings.PEER_TLS_MODE, "required", "sslQuorum");
             advice.step("sslQuorum: make sure that each certificate has its member's host as a subject alternative name"
-                    + " ('grove certs show'); the common name is ignored");
+                    + " ('grove certs show'), and allows both serverAuth and clientAuth; the common name is ignored");
         }
         if (zoo.take("ssl.quorum.hostnameVerification")
                 .filter("false"::equalsIgnoreCase)

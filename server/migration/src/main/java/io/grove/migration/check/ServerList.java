@@ -70,7 +70,6 @@ public final class ServerList {
         }
         advice.step("for 'grove move' on ZooKeeper's own hosts, add " + ZooKeeperSettings.AFTER_MOVE.key()
                 + "=true until the move has finished");
-        adminPort(bound);
         return initialMembers.size();
     }
 
@@ -97,24 +96,6 @@ public final class ServerList {
             return first;
         }
         return self;
-    }
-
-    /**
-     * Adds advice about ZooKeeper's admin port. Members do not take that port over, because ZooKeeper still holds it
-     * while they start.
-     */
-    private void adminPort(String bound) {
-        Optional<String> port = zoo.take("admin.serverPort").filter(number -> number.matches("[1-9]\\d{0,4}"));
-        String address = address(zoo.take("admin.serverAddress").orElse(""));
-        if (zoo.take("admin.enableServer").filter("false"::equalsIgnoreCase).isPresent()) {
-            return;
-        }
-        port.ifPresent(number -> advice.step("admin.serverPort: for tools that read /commands there, add "
-                + Settings.ADMIN_PORT.key() + "=" + number + " when ZooKeeper has stopped"));
-        if (!address.isEmpty() && !address.equals(bound)) {
-            advice.decide("admin.serverAddress has no equivalent: admin.port is bound to listen.host, as all ports are;"
-                    + " protect it with admin.password");
-        }
     }
 
     private Optional<ServerLine> parse(String name, String value) {

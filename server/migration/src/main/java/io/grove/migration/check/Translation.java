@@ -7,63 +7,16 @@ import io.grove.server.config.ZooKeeperSettings;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Translates ZooKeeper's limits and switches, and names the settings that have no translation. */
+/** Translates ZooKeeper's limits and switches. */
 public final class Translation {
     private static final int TICK_MS = 3_000;
     private static final int TICKS_MIN = 2;
     private static final int TICKS_MAX = 20;
     private static final int TICKS_IN_TIMEOUT = 4;
     private static final Set<String> UNKNOWN_WORDS = Set.of("gtmk", "stmk", "hash");
-    private static final String OFF = "(?i)|false|no|0|-1";
-
-    /** Settings that change what clients or operators can rely on, unless they are off, and what Grove does instead. */
-    private static final List<Map.Entry<String, String>> WITHOUT_EQUIVALENT = List.of(
-            Map.entry("skipACL", "members always check ACLs, so correct the ACLs before the move"),
-            Map.entry("(client\\.|admin\\.)?portUnification", "a port uses either TLS or plaintext"),
-            Map.entry("ssl\\.(quorum\\.)?(crl|ocsp)", "members do not check revocation; use short-lived certificates"),
-            Map.entry(
-                    "ssl\\.(quorum\\.)?(ciphersuites|enabledProtocols|context\\.supplier\\.class)",
-                    "members choose protocols and ciphers themselves"),
-            Map.entry("(weight|group)\\.\\d+", "each voter has one vote, and a majority decides"),
-            Map.entry(
-                    "localSessions(Upgrading)?Enabled",
-                    "all sessions are replicated; local sessions are not moved, so their clients open new ones"),
-            Map.entry("X509AuthenticationProvider\\.superUser", "use super.digest, or give the certificate a role"),
-            Map.entry("allowSaslFailedClients", "a client whose SASL fails is disconnected"),
-            Map.entry("letAnySaslUserDoX", "only ACLs and roles grant permissions"),
-            Map.entry("ensembleAuthName", "clients that send the scheme ensemble get AUTHFAILED"),
-            Map.entry("emulate353TTLNodes", "TTLs in the 3.5.3 format are not recognized"),
-            Map.entry("admin\\.needClientAuth", "the admin port requests no client certificate; use admin.password"),
-            Map.entry("maxCnxns", "members limit connections per address, and sessions with sessions.max"),
-            Map.entry("znode\\.container\\.maxNeverUsedIntervalMs", "a container that never had a child stays"));
-
-    /** The ZooKeeper settings that need no translation: they tune its internals, or enable what Grove always does. */
-    private static final String NOT_NEEDED = String.join(
-            "|",
-            "dataDir|dataLogDir|initLimit|syncLimit|electionAlg|peerType|standaloneEnabled"
-                    + "|reconfigEnabled|extendedTypesEnabled",
-            "quorumListenOnAllIPs|quorumCnxnTimeoutMs|cnxTimeout|electionPortBindRetry"
-                    + "|connectToLearnerMasterLimit|syncEnabled",
-            "forceSync|forceSnapshotSync|preAllocSize|snapSizeLimitInKb|txnLogSizeLimitInKb"
-                    + "|snapshotSizeFactor|commitLogCount",
-            "flushDelay|maxBatchSize|maxWriteQueuePollTime|globalOutstandingLimit"
-                    + "|clientPortListenBacklog|serverCnxnFactory",
-            "(clientT|t)cpKeepAlive|max(GetChildren)?ResponseCacheSize|intBufferStartingSizeBytes|bitHashCacheSize",
-            "maxInProcessingDeadWatchers|enableEagerACLCheck|throttled_op_wait_time|jaasLoginRenew"
-                    + "|fips-mode|clientCnxnSocket",
-            "requireClientAuthScheme|autopurge\\.purgeInterval|znode\\.container\\.maxPerMinute"
-                    + "|jute\\.maxbuffer\\.extrasize",
-            "(leader|learner|follower|observer|fastleader|watch|largeRequest|connection_throttle|request_).*",
-            "(admin|audit|closeSessionTxn|commitProcessor|datadir|db|digest|fsync|jmx|log|root"
-                    + "|messageTracker|metricsProvider"
-                    + "|multiAddress|netty|nio|pathStats|serializeLastProcessedZxid|snapshot|tracelog)\\..+",
-            "quorum\\.(auth|cnxn)\\..+|client\\.certReload|sslQuorumReloadCertFiles",
-            "ssl\\.(quorum\\.)?(protocol|(clientH|h)ostnameVerification|allowReverseDnsLookup"
-                    + "|clientAuth|handshakeDetectionTimeoutMillis|(key|trust)Store\\..+)");
 
     private final ZooSettings zoo;
     private final MoveAdvice advice;
@@ -87,9 +40,9 @@ public final class Translation {
         advice.set(ZooKeeperSettings.QUOTA_ENFORCED, zoo.takeSwitch("enforceQuota"), "enforceQuota");
         advice.set(ZooKeeperSettings.READ_ONLY, zoo.takeSwitch("readonlymode.enabled"), "readonlymode.enabled");
         advice.set(ZooKeeperSettings.WATCH_REPLAY, false, "ZooKeeper replays no events to persistent watches");
-        if (zoo.take("metricsProvider.className").isPresent()) {
-            advice.step("metricsProvider.className: have Prometheus scrape /metrics on admin.port; the metric names"
-                    + " differ");
+        if (zoo.take("forceSync").filter("no"::equals).isPresent()) {
+            advice.step("forceSync: members fsync each write, so check that their disks give the write latency that"
+                    + " your clients need");
         }
     }
 
@@ -138,30 +91,5 @@ public final class Translation {
                 ZooKeeperSettings.WORDS,
                 words.contains("*") ? "*" : words.isEmpty() ? "srvr" : String.join(",", words),
                 "4lw.commands.whitelist");
-    }
-
-    /** Reports all settings that no translation has consumed. No value is shown, as it may be a password. */
-    public void rest() {
-        List<String> unneeded = new ArrayList<>();
-        for (Map.Entry<String, String> kind : WITHOUT_EQUIVALENT) {
-            zoo.takeAll(kind.getKey()).forEach((name, value) -> {
-                if (value.matches(OFF) && !name.startsWith("weight.")) {
-                    unneeded.add(name);
-                } else {
-                    advice.decide(name + " has no equivalent: " + kind.getValue());
-                }
-            });
-        }
-        unneeded.addAll(zoo.takeAll(NOT_NEEDED).keySet());
-        unneeded.removeAll(List.of("dataDir", "dataLogDir"));
-        if (!unneeded.isEmpty()) {
-            advice.remark("members need no equivalent of " + String.join(", ", unneeded));
-        }
-        zoo.ignored()
-                .forEach(key -> advice.remark(
-                        key + " is left out: it is a JVM flag, which ZooKeeper ignores in its configuration file"));
-        zoo.takeAll("(?s).*")
-                .keySet()
-                .forEach(name -> advice.decide(name + " is not known to this check, and is left out"));
     }
 }

@@ -9,7 +9,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,10 +20,15 @@ import java.util.regex.Pattern;
  * The system properties with which ZooKeeper's scripts start a server. The shell scripts are read, never run.
  *
  * @param properties by name
+ * @param names the names of all flags, such as {@code -javaagent} or {@code -Dfile.encoding}, even if only a shell could
+ *     compute their values
  * @param origins where they were read
  * @param doubts one sentence for each thing that only a shell could compute
  */
-public record JvmFlags(Map<String, String> properties, List<String> origins, List<String> doubts) {
+public record JvmFlags(Map<String, String> properties, Set<String> names, List<String> origins, List<String> doubts) {
+    /** The flag that opens a port for JMX. */
+    public static final String JMX_PORT = "-Dcom.sun.management.jmxremote.port";
+
     /** The scripts that may set JVM flags, in the order in which {@code zkEnv.sh} reads them. */
     private static final List<String> FILES = List.of("zookeeper-env.sh", "java.env");
 
@@ -54,6 +61,10 @@ public record JvmFlags(Map<String, String> properties, List<String> origins, Lis
         }
         StringBuilder flags = new StringBuilder();
         VARIABLES.forEach(name -> flags.append(shell.variables.get(name)).append(' '));
+        // zkServer.sh turns this variable into the flag.
+        if (!shell.variables.getOrDefault("JMXPORT", "").isEmpty()) {
+            flags.append(JMX_PORT);
+        }
         return of(flags.toString(), origins, doubts);
     }
 
@@ -74,7 +85,9 @@ public record JvmFlags(Map<String, String> properties, List<String> origins, Lis
 
     private static JvmFlags of(String flags, List<String> origins, List<String> doubts) {
         Map<String, String> properties = new TreeMap<>();
+        Set<String> names = new TreeSet<>();
         for (String flag : flags.split("\\s+", -1)) {
+            names.add(flag.split("[=:]", 2)[0]);
             String[] parts = flag.split("=", 2);
             if (parts[0].indexOf(UNKNOWN) >= 0 && (parts[0].startsWith("-D") || !parts[0].startsWith("-"))) {
                 doubts.add("some flags come from a variable or a command that this check cannot compute");
@@ -86,7 +99,7 @@ public record JvmFlags(Map<String, String> properties, List<String> origins, Lis
                 properties.put(parts[0].substring(2), parts.length > 1 ? parts[1] : "");
             }
         }
-        return new JvmFlags(properties, origins, doubts.stream().distinct().toList());
+        return new JvmFlags(properties, names, origins, doubts.stream().distinct().toList());
     }
 
     /** Evaluates a script's assignments, including quotes, comments and variables. */

@@ -22,7 +22,7 @@ public final class ZooSettings {
      * have no effect there.
      */
     private static final Pattern FLAGS_ONLY = Pattern.compile("jute\\..+|znode\\.container\\..+|readonlymode\\.enabled"
-            + "|java\\.security\\.(auth\\.login\\.config|krb5\\.conf)");
+            + "|java\\.security\\.(auth\\.login\\.config|krb5\\.conf)|com\\.sun\\.net\\.ssl\\.checkRevocation");
 
     private final ZooCfg config;
     private final SortedMap<String, String> left = new TreeMap<>();
@@ -54,7 +54,7 @@ public final class ZooSettings {
     }
 
     /** Whether a system property can change what a server does. */
-    static boolean isRelevant(String property) {
+    public static boolean isRelevant(String property) {
         return property.startsWith(PREFIX) || FLAGS_ONLY.matcher(property).matches();
     }
 
@@ -70,7 +70,12 @@ public final class ZooSettings {
 
     /** Whether a switch is on. */
     public boolean takeSwitch(String name) {
-        return take(name).filter("true"::equalsIgnoreCase).isPresent();
+        return takeSwitch(name, false);
+    }
+
+    /** Whether a switch with this default is on. */
+    public boolean takeSwitch(String name, boolean byDefault) {
+        return take(name).map(Boolean::parseBoolean).orElse(byDefault);
     }
 
     /** All settings whose names match. */
