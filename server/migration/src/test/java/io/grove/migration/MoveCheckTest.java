@@ -283,6 +283,17 @@ final class MoveCheckTest {
         assertThat(steps()).noneMatch(step -> step.contains("JMX") || step.contains("GROVE_JAVA_OPTS"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"'', true", "ssl.clientAuth=need, true", "ssl.clientAuth=want, false", "ssl.clientAuth=none, false"})
+    void commandsNeedACertificateIfClientsDo(String line, boolean isNeeded) throws IOException {
+        String tls = "secureClientPort=2281\nssl.keyStore.location=/key.jks\nssl.trustStore.location=/trust.jks\n";
+
+        assertThat(check(tls + line, "--settings-only")).isZero();
+
+        assertThat(out.toString()).contains("--tls-ca");
+        assertThat(out.toString().contains("--tls-cert")).isEqualTo(isNeeded);
+    }
+
     @Test
     void aHostNamedObserverStillVotes() throws IOException {
         check("server.1=a:1:2;2181\nserver.2=b:1:2|observer-b:1:2;2181\nserver.3=c:1:2;2181", "--settings-only");

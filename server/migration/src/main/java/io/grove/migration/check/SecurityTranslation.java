@@ -106,11 +106,14 @@ public final class SecurityTranslation {
             return;
         }
         advice.set(ZooKeeperSettings.SECURE_PORT, port.get(), "secureClientPort");
-        advice.remark("with client.tls the gRPC port accepts only TLS, so commands need --tls-ca");
         if (isHttps) {
             advice.set(Settings.ADMIN_TLS, true, "admin.forceHttps");
         }
         String asked = zoo.take("ssl.clientAuth").orElse("need").toLowerCase(Locale.ROOT);
+        advice.step("with client.tls the gRPC port accepts only TLS, so commands such as 'grove move' need --tls-ca"
+                + (asked.equals("none") || asked.equals("want")
+                        ? ""
+                        : ", and a client certificate (--tls-cert, --tls-key) because ssl.clientAuth is need"));
         if (!asked.equals("none")
                 && store(
                         "ssl.trustStore",
