@@ -141,6 +141,7 @@ public final class MoveCheckCommand extends BaseCommand {
                         + " --ignore-digest");
             }
             Remarks.aboutAdministrators(tree).ifPresent(advice::step);
+            advice.limitPause(tree);
             needs.measure(tree);
             load = SourceLoad.measure(config, List.of());
         }

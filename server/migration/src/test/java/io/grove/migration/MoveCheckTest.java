@@ -18,6 +18,7 @@ import io.grove.migration.config.ZooCfg;
 import io.grove.migration.config.ZooSettings;
 import io.grove.migration.tree.ForeignTree;
 import io.grove.migration.tree.ForeignZnode;
+import io.grove.migration.tree.Remarks;
 import io.grove.server.config.ConfigException;
 import io.grove.server.config.ConfigLoader;
 import io.grove.server.config.GroveConfig;
@@ -382,6 +383,10 @@ final class MoveCheckTest {
                 assertThat(out.toString())
                         .contains(
                                 "GROVE_HEAP=512m", "sessions: 1)", "# Note: ZooKeeper has 1 watches and 1 connections");
+                assertThat(out.toString())
+                        .contains("the shortest session timeout is " + client.getSessionTimeout() + " ms");
+                check("", "-o", "json");
+                assertThat(out.toString()).contains("\"shortest_session_timeout_ms\":" + client.getSessionTimeout());
 
                 List<ACL> users = new ArrayList<>();
                 while (users.size() <= 1_000) {
@@ -396,6 +401,18 @@ final class MoveCheckTest {
         }
         assertThat(check("", "--data=" + directory.resolve("none"))).isEqualTo(GroveCli.REFUSED);
         assertThat(err.toString()).contains("there is no directory");
+    }
+
+    @Test
+    void theShortestSessionTimeoutLimitsThePause() {
+        ForeignTree tree = ForeignTree.initial();
+        assertThat(Remarks.aboutMove(tree)).isEmpty();
+
+        tree.openSession(1, 30_000);
+        tree.openSession(2, 6_000);
+        tree.openSession(3, 18_000);
+
+        assertThat(Remarks.aboutMove(tree)).singleElement().asString().contains("is 6000 ms, which limits the pause");
     }
 
     @Test

@@ -2,11 +2,14 @@ package io.grove.migration.check;
 
 import io.grove.cli.JsonLine;
 import io.grove.cli.SafeText;
+import io.grove.migration.tree.ForeignTree;
+import io.grove.migration.tree.Remarks;
 import io.grove.server.config.Setting;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 
 /** The findings of the check before a move. Its text form is a member's configuration file. */
 public final class MoveAdvice {
@@ -14,6 +17,7 @@ public final class MoveAdvice {
     private final List<String> decisions = new ArrayList<>();
     private final List<String> steps = new ArrayList<>();
     private final List<String> remarks = new ArrayList<>();
+    private OptionalInt shortestSessionTimeoutMs = OptionalInt.empty();
 
     private record Line(String value, String reason) {}
 
@@ -65,6 +69,12 @@ public final class MoveAdvice {
         remarks.add(sentence);
     }
 
+    /** Reports how long clients with this tree's sessions may be without service. */
+    public void limitPause(ForeignTree tree) {
+        shortestSessionTimeoutMs = tree.shortestSessionTimeoutMs();
+        Remarks.aboutPause(tree).ifPresent(this::remark);
+    }
+
     public int decisions() {
         return decisions.size();
     }
@@ -106,11 +116,13 @@ public final class MoveAdvice {
         List<JsonLine> rows = new ArrayList<>();
         settings.forEach((key, line) -> rows.add(
                 new JsonLine().put("key", key).put("value", line.value()).put("reason", line.reason())));
-        return new JsonLine()
+        JsonLine json = new JsonLine()
                 .put("heap", heap)
                 .put("settings", rows)
                 .texts("decisions", decisions)
                 .texts("steps", steps)
                 .texts("notes", remarks);
+        shortestSessionTimeoutMs.ifPresent(timeoutMs -> json.put("shortest_session_timeout_ms", timeoutMs));
+        return json;
     }
 }

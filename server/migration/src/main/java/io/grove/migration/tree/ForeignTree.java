@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
@@ -91,6 +92,11 @@ public final class ForeignTree {
     /** The timeouts of the open sessions in milliseconds, by their ids. */
     public Map<Long, Integer> sessions() {
         return Collections.unmodifiableMap(sessions);
+    }
+
+    /** The shortest timeout of an open session; empty without sessions. */
+    public OptionalInt shortestSessionTimeoutMs() {
+        return sessions.values().stream().mapToInt(Integer::intValue).min();
     }
 
     public void openSession(long session, int timeoutMs) {

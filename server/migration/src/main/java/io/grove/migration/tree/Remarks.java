@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Information for the user who migrates a tree.
@@ -64,12 +63,25 @@ public record Remarks(List<String> lines) {
         return new Remarks(lines);
     }
 
-    /** The znodes that a move leaves unusable or unwritable, and who may administer Grove afterwards. */
+    /**
+     * The znodes that a move leaves unusable or unwritable, who may administer Grove afterwards, and how long the pause
+     * may be.
+     */
     public static List<String> aboutMove(ForeignTree tree) {
         BeyondLimits limits = new BeyondLimits();
         tree.walk((path, znode) -> limits.check(path.isEmpty() ? "/" : path, znode));
-        return Stream.concat(limits.decisions().stream(), aboutAdministrators(tree).stream())
-                .toList();
+        List<String> lines = new ArrayList<>(limits.decisions());
+        aboutAdministrators(tree).ifPresent(lines::add);
+        aboutPause(tree).ifPresent(lines::add);
+        return List.copyOf(lines);
+    }
+
+    /** How long clients may be without service during a move; empty if there are no sessions. */
+    public static Optional<String> aboutPause(ForeignTree tree) {
+        return tree.shortestSessionTimeoutMs().stream()
+                .mapToObj(timeoutMs -> "the shortest session timeout is " + timeoutMs + " ms, which limits the pause: a"
+                        + " client that has no service for that long may give up its session and its locks")
+                .findFirst();
     }
 
     /** A warning that the ACL of {@code /zookeeper} restricts Grove's administration; empty if that ACL is open. */
