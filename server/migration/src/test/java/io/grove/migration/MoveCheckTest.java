@@ -295,6 +295,32 @@ final class MoveCheckTest {
         assertThat(out.toString().contains("--tls-cert")).isEqualTo(isNeeded);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "server.1=a:1:2;2181 server.2=b:1:2;2181 server.3=c:1:2;2181, true",
+        "server.1=a:1:2;2181 standaloneEnabled=false, true",
+        "server.1=a:1:2 server.2=b:1:2 server.3=c:1:2 clientPort=2181, false",
+        "server.1=a:1:2;2181, false"
+    })
+    void curatorIsMentionedIfItLearnsAddressesFromTheServers(String lines, boolean isMentioned) throws IOException {
+        assertThat(check(lines.replace(' ', '\n'), "--settings-only")).isZero();
+
+        assertThat(steps().stream().anyMatch(step -> step.contains("Curator"))).isEqualTo(isMentioned);
+    }
+
+    @Test
+    void observerLinesThatAnnounceMembersChangeNoSetting() throws IOException {
+        String voters = "server.1=a:1:2;2181\nserver.2=b:1:2;2181\nserver.3=c:1:2;2181\n";
+        check(voters, "--settings-only");
+        List<String> without = settings();
+
+        assertThat(check(voters + "server.101=grove-1.example:2888:3888:observer;2181", "--settings-only"))
+                .isZero();
+
+        assertThat(settings()).isEqualTo(without);
+        assertThat(steps()).anyMatch(step -> step.contains("server.101") && step.contains("only announces"));
+    }
+
     @Test
     void aHostNamedObserverStillVotes() throws IOException {
         check("server.1=a:1:2;2181\nserver.2=b:1:2|observer-b:1:2;2181\nserver.3=c:1:2;2181", "--settings-only");
@@ -475,6 +501,10 @@ final class MoveCheckTest {
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
                 .execute(arguments.toArray(String[]::new));
+    }
+
+    private List<String> settings() {
+        return out.toString().lines().filter(line -> !line.startsWith("#")).toList();
     }
 
     private List<String> steps() {

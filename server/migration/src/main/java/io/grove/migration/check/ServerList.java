@@ -70,6 +70,7 @@ public final class ServerList {
         }
         advice.step("for 'grove move' on ZooKeeper's own hosts, add " + ZooKeeperSettings.AFTER_MOVE.key()
                 + "=true until the move has finished");
+        warnAboutCurator(lines);
         return initialMembers.size();
     }
 
@@ -96,6 +97,18 @@ public final class ServerList {
             return first;
         }
         return self;
+    }
+
+    /** Curator reads the lines from {@code /zookeeper/config}, which is empty on a standalone server. */
+    private void warnAboutCurator(List<ServerLine> lines) {
+        boolean mayBeStandalone = zoo.takeSwitch("standaloneEnabled", true);
+        boolean isEnsemble = lines.size() > 1 || !mayBeStandalone;
+        if (isEnsemble && lines.stream().anyMatch(line -> line.server().clientPort() != 0)) {
+            advice.step("the server.N lines have client ports, so Curator clients replace their address list with them."
+                    + " For a move to other hosts or addresses, first list the members as observers in ZooKeeper's"
+                    + " configuration (server.101=grove-1.example:2888:3888:observer;2181): see \"Move from ZooKeeper"
+                    + " to other hosts\" (docs/tasks/move-to-other-hosts.md)");
+        }
     }
 
     private Optional<ServerLine> parse(String name, String value) {
@@ -128,9 +141,13 @@ public final class ServerList {
         List<Server> initialMembers =
                 voters.subList(0, Math.min(INITIAL_MEMBERS_MAX, voters.size() - (voters.size() + 1) % 2));
         for (ServerLine line : lines) {
-            if (!initialMembers.contains(line.server())) {
-                advice.step("server." + line.server().number() + (line.isObserver() ? ", an observer," : "")
-                        + " is not in members, because a new ensemble needs 1, 3 or 5 voters: add it when the"
+            String name = "server." + line.server().number();
+            if (line.isObserver()) {
+                advice.step(name + ", an observer, is not in members: if ZooKeeper runs there, add a member for it when"
+                        + " the ensemble is running ('grove members add'). A line that only announces a member's"
+                        + " address needs nothing");
+            } else if (!initialMembers.contains(line.server())) {
+                advice.step(name + " is not in members, because a new ensemble needs 1, 3 or 5 voters: add it when the"
                         + " ensemble is running ('grove members add')");
             }
         }

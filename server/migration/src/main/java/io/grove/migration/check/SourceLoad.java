@@ -34,6 +34,9 @@ public final class SourceLoad {
 
     private final List<Server> unreachable = new ArrayList<>();
     private final List<Server> withoutMntr = new ArrayList<>();
+    /** Observers whose lines may only announce the addresses of members to Curator. */
+    private final List<Server> absentObservers = new ArrayList<>();
+
     private int serversWithWatches;
     private int serversWithConnections;
     private long watches;
@@ -56,11 +59,15 @@ public final class SourceLoad {
      */
     public static SourceLoad measure(ZooCfg config, Collection<Server> voters) throws IOException {
         SortedMap<Long, Server> servers = new TreeMap<>();
-        new ZooSettings(config, JvmFlags.of("", ""))
-                .takeAll(ServerLine.KEY)
-                .forEach((key, value) -> ServerLine.parse(key, value)
-                        .ifPresent(line -> servers.put(line.server().number(), line.server())));
+        Set<Server> observers = new HashSet<>();
+        for (ServerLine line : lines(config)) {
+            servers.put(line.server().number(), line.server());
+            if (line.isObserver()) {
+                observers.add(line.server());
+            }
+        }
         voters.forEach(voter -> servers.put(voter.number(), voter));
+        observers.removeIf(voters::contains);
         if (servers.isEmpty()) {
             servers.put(Server.STANDALONE.number(), Server.STANDALONE);
         }
@@ -71,11 +78,21 @@ public final class SourceLoad {
             InetSocketAddress address = new InetSocketAddress(clientHost(server, config, servers.size()), port);
             // Each address is queried once. zoo.cfg has only one clientPort, so servers on the same host seem to have
             // the same address.
-            if (port == 0 || !asked.add(address) || !load.add(server, address)) {
+            if (port == 0 || !asked.add(address)) {
                 load.unreachable.add(server);
+            } else if (!load.add(server, address)) {
+                (observers.contains(server) ? load.absentObservers : load.unreachable).add(server);
             }
         }
         return load;
+    }
+
+    private static List<ServerLine> lines(ZooCfg config) throws IOException {
+        List<ServerLine> lines = new ArrayList<>();
+        new ZooSettings(config, JvmFlags.of("", ""))
+                .takeAll(ServerLine.KEY)
+                .forEach((key, value) -> ServerLine.parse(key, value).ifPresent(lines::add));
+        return lines;
     }
 
     private static int clientPort(Server server, ZooCfg config) {
@@ -181,6 +198,9 @@ public final class SourceLoad {
         String ofWatches = serversWithWatches == 0
                 ? "an unknown number of"
                 : String.format(Locale.ROOT, "%s%,d", withoutMntr.isEmpty() ? atLeast : "at least ", watches);
-        return String.format(Locale.ROOT, "%s watches and %s%,d connections", ofWatches, atLeast, connections);
+        String absent = absentObservers.isEmpty()
+                ? ""
+                : " (not counting observers where no ZooKeeper answers: " + names(absentObservers) + ")";
+        return String.format(Locale.ROOT, "%s watches and %s%,d connections", ofWatches, atLeast, connections) + absent;
     }
 }

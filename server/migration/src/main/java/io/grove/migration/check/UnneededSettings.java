@@ -17,7 +17,7 @@ final class UnneededSettings {
 
     /** ZooKeeper's elections and replication, which Raft replaces. */
     private static final String REPLICATION = """
-            initLimit syncLimit electionAlg peerType standaloneEnabled leaderServes quorumListenOnAllIPs cnxTimeout
+            initLimit syncLimit electionAlg peerType leaderServes quorumListenOnAllIPs cnxTimeout
             quorumCnxnTimeoutMs quorum.cnxn.threads.size electionPortBindRetry tcpKeepAlive ipReachableTimeout
             commitLogCount forceSnapshotSync fastleader.minNotificationInterval fastleader.maxNotificationInterval
             leaderConnectDelayDuringRetryMs leader.ackLoggingFrequency leader.closeSocketAsync

@@ -82,6 +82,27 @@ final class CapacityCheckTest {
                 .contains("server 2 (127.0.0.1), server 3 (127.0.0.1), server 4 (127.0.0.1) are unknown");
     }
 
+    @Test
+    void observerLinesThatOnlyAnnounceMembersLeaveNoGap() throws IOException {
+        int member = serve(Map.of("srvr", srvr(3).replace("-abc,", "-grove,")));
+        int memberDuringMove = serve(Map.of("srvr", ""));
+
+        SourceLoad load = measure(
+                line(server(10, 1_000, 100)), observer(FreePorts.next()), observer(member), observer(memberDuringMove));
+
+        assertThat(load.gaps()).isEmpty();
+        assertThat(load.summary())
+                .startsWith("1,000 watches and 10 connections")
+                .contains("no ZooKeeper answers: server 2 (127.0.0.1), server 3 (127.0.0.1), server 4 (127.0.0.1)");
+    }
+
+    @Test
+    void anObserverWithoutAPlaintextPortOrWithoutMntrLeavesAGap() throws IOException {
+        SourceLoad load = measure("127.0.0.1:1:2:observer", observer(serve(Map.of("srvr", srvr(7)))));
+
+        assertThat(load.gaps()).hasSize(2);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "10, 3000000, 3000000, m1 has a watches.bytes.max",
