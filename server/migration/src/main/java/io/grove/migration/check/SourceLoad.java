@@ -27,8 +27,10 @@ import java.util.regex.Pattern;
 /** The watches and connections of a running ZooKeeper, summed over the four-letter commands of all its servers. */
 public final class SourceLoad {
     private static final int RESPONSE_BYTES_MAX = 1 << 20;
-    private static final Pattern CONNECTIONS = Pattern.compile("\nConnections: (\\d{1,9})\n");
-    private static final Pattern WATCHES = Pattern.compile("\nzk_watch_count\t(\\d{1,12})\n");
+    private static final Pattern CONNECTIONS = Pattern.compile("(?m)^Connections: (\\d{1,9})$");
+    /** With the Prometheus metrics provider, the count is a floating-point number such as 12.0 or 1.2E7. */
+    private static final Pattern WATCHES = Pattern.compile("(?m)^zk_watch_count\t(\\d{1,12}|\\d{1,7}\\.\\d+(E\\d)?)$");
+
     private static final Pattern DATA_WATCHES = Pattern.compile("Total watches:(\\d{1,12})");
     private static final Pattern DATA_PATHS = Pattern.compile("watching (\\d{1,12}) paths");
 
@@ -144,7 +146,7 @@ public final class SourceLoad {
 
     private static OptionalLong find(Pattern number, String response) {
         Matcher match = number.matcher(response);
-        return match.find() ? OptionalLong.of(Long.parseLong(match.group(1))) : OptionalLong.empty();
+        return match.find() ? OptionalLong.of(Math.round(Double.parseDouble(match.group(1)))) : OptionalLong.empty();
     }
 
     /** Whether any server has responded. */

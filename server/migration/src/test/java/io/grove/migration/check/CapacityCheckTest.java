@@ -57,6 +57,24 @@ final class CapacityCheckTest {
         assertThat(load.paths(200)).isEqualTo(200);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0.0, 0", "1234.0, 1234", "1.2345678E7, 12345678"})
+    void thePrometheusProviderPrintsFloatsAndLabels(String printed, long watches) throws IOException {
+        String mntr = "zk_version\t3.9.5-abc\nzk_fsynctime{quantile=\"0.5\"}\tNaN\nzk_watch_count\t" + printed + "\n";
+
+        SourceLoad load = measure(line(serve(Map.of("srvr", srvr(1), "mntr", mntr))));
+
+        assertThat(load.gaps()).isEmpty();
+        assertThat(load.watches()).isEqualTo(watches);
+    }
+
+    @Test
+    void aServerOnWindowsEndsItsLinesWithCarriageReturns() throws IOException {
+        int port = serve(Map.of("srvr", srvr(7).replace("\n", "\r\n"), "mntr", mntr(9).replace("\n", "\r\n")));
+
+        assertThat(measure(line(port)).summary()).isEqualTo("9 watches and 7 connections");
+    }
+
     @Test
     void theDefaultWhitelistRevealsOnlyTheConnections() throws IOException {
         SourceLoad load = measure(line(serve(Map.of("srvr", srvr(7)))));
