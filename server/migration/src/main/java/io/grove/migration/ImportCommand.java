@@ -8,10 +8,12 @@ import io.grove.cli.file.PartFile;
 import io.grove.cli.file.UserPath;
 import io.grove.file.PrivateFiles;
 import io.grove.machine.MachineState;
+import io.grove.migration.check.SourceLoad;
 import io.grove.migration.config.ServerConfig;
 import io.grove.migration.config.ZooCfg;
 import io.grove.migration.file.DataDirectory;
 import io.grove.migration.file.ExportFile;
+import io.grove.migration.file.MissingLogs;
 import io.grove.migration.remote.ClientPortOptions;
 import io.grove.migration.remote.QuorumAccess;
 import io.grove.migration.remote.RunningEnsemble;
@@ -225,8 +227,9 @@ public final class ImportCommand extends BaseCommand {
     private ForeignTree ofDirectory() throws IOException {
         Path directory = UserPath.of(from);
         Path logDirectory = logs == null ? directory : logs;
-        if (Files.isRegularFile(directory)) {
-            ServerConfig server = ServerConfig.read(directory);
+        ZooCfg zoo = Files.isRegularFile(directory) ? ZooCfg.read(directory) : null;
+        if (zoo != null) {
+            ServerConfig server = ServerConfig.of(zoo);
             directory = server.snapshots();
             logDirectory = logs == null ? server.logs() : logs;
         }
@@ -235,8 +238,27 @@ public final class ImportCommand extends BaseCommand {
                 throw wrongUsage("there is no directory " + needed);
             }
         }
-        ForeignTree tree = DataDirectory.read(directory, isSnapshotOnly ? null : logDirectory, this::printRemark);
-        if (isSnapshotOnly && tree.zxid() < DataDirectory.newestSnapshotZxid(directory)) {
+        if (isSnapshotOnly) {
+            return ofSnapshot(directory);
+        }
+        if (zoo != null
+                && DataDirectory.looksUnused(directory, logDirectory)
+                && SourceLoad.measure(zoo, List.of()).isUnused()) {
+            return DataDirectory.readUnused(directory, this::printRemark);
+        }
+        try {
+            return DataDirectory.read(directory, logDirectory, this::printRemark);
+        } catch (MissingLogs e) {
+            throw new IOException(
+                    e.getMessage() + ". Specify the logs with --logs, or pass --snapshot-only if you can accept losing"
+                            + " any later writes",
+                    e);
+        }
+    }
+
+    private ForeignTree ofSnapshot(Path directory) throws IOException {
+        ForeignTree tree = DataDirectory.read(directory, null, this::printRemark);
+        if (tree.zxid() < DataDirectory.newestSnapshotZxid(directory)) {
             throw new IOException(
                     "the newest snapshot is damaged: remove it from " + directory + " to use an older one");
         }

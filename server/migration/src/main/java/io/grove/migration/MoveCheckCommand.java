@@ -18,6 +18,7 @@ import io.grove.migration.config.ServerConfig;
 import io.grove.migration.config.ZooCfg;
 import io.grove.migration.config.ZooSettings;
 import io.grove.migration.file.DataDirectory;
+import io.grove.migration.file.MissingLogs;
 import io.grove.migration.tree.ForeignTree;
 import io.grove.migration.tree.Remarks;
 import io.grove.server.config.ConfigException;
@@ -131,10 +132,11 @@ public final class MoveCheckCommand extends BaseCommand {
         } else {
             ServerConfig server = directories.orElseThrow(
                     () -> new IOException(file + " names no dataDir: specify it with --data, or pass --settings-only"));
-            ForeignTree tree = read(server.snapshots(), logs == null ? server.logs() : logs);
+            load = SourceLoad.measure(config, List.of());
+            ForeignTree tree = read(server.snapshots(), logs == null ? server.logs() : logs, load);
             Optional<String> doubt = tree.digest().doubt();
             if (tree.digest().differs()) {
-                advice.decide("grove move and grove import would reject this directory: " + doubt.orElseThrow());
+                advice.decide("grove move and grove import would reject this directory, and say: " + doubt.orElseThrow());
             } else if (doubt.isPresent()) {
                 advice.remark("no digest verifies the logs across an election. grove move needs none while it follows a"
                         + " leader; this directory needs grove move --ignore-digest or grove import"
@@ -143,7 +145,6 @@ public final class MoveCheckCommand extends BaseCommand {
             Remarks.aboutAdministrators(tree).ifPresent(advice::step);
             advice.limitPause(tree);
             needs.measure(tree);
-            load = SourceLoad.measure(config, List.of());
         }
         ClientNeeds clients = new ClientNeeds(load, needs, members);
         load.gaps().forEach(advice::step);
@@ -185,14 +186,21 @@ public final class MoveCheckCommand extends BaseCommand {
         }
     }
 
-    private ForeignTree read(Path snapshots, Path logDirectory) throws IOException {
+    private ForeignTree read(Path snapshots, Path logDirectory, SourceLoad load) throws IOException {
         for (Path needed : new Path[] {snapshots, logDirectory}) {
             if (!Files.isDirectory(needed)) {
                 throw new IOException("there is no directory " + needed
                         + ": specify it with --data or --logs, or pass --settings-only");
             }
         }
-        return DataDirectory.read(snapshots, logDirectory, this::printRemark);
+        if (load.isUnused() && DataDirectory.looksUnused(snapshots, logDirectory)) {
+            return DataDirectory.readUnused(snapshots, this::printRemark);
+        }
+        try {
+            return DataDirectory.read(snapshots, logDirectory, this::printRemark);
+        } catch (MissingLogs e) {
+            throw new IOException(e.getMessage() + ". Specify the logs with --logs, or pass --settings-only", e);
+        }
     }
 
     /** Reads the settings and the JAAS file as a member does. */

@@ -31,6 +31,9 @@ public final class SourceLoad {
     /** With the Prometheus metrics provider, the count is a floating-point number such as 12.0 or 1.2E7. */
     private static final Pattern WATCHES = Pattern.compile("(?m)^zk_watch_count\t(\\d{1,12}|\\d{1,7}\\.\\d+(E\\d)?)$");
 
+    /** The srvr response of a server without a transaction in its epoch, and with only the system znodes. */
+    private static final Pattern UNUSED = Pattern.compile("(?ms)^Zxid: 0x(0|\\p{XDigit}+0{8})$.*^Node count: [45]$");
+
     private static final Pattern DATA_WATCHES = Pattern.compile("Total watches:(\\d{1,12})");
     private static final Pattern DATA_PATHS = Pattern.compile("watching (\\d{1,12}) paths");
 
@@ -41,6 +44,7 @@ public final class SourceLoad {
 
     private int serversWithWatches;
     private int serversWithConnections;
+    private int unusedServers;
     private long watches;
     private long serverWatchesMax;
     private long connections;
@@ -118,6 +122,7 @@ public final class SourceLoad {
             return false;
         }
         serversWithConnections++;
+        unusedServers += UNUSED.matcher(summary).find() ? 1 : 0;
         connections += Math.max(0, open.getAsLong() - 1); // One connection is this command's own.
         find(WATCHES, ask(address, "mntr"))
                 .ifPresentOrElse(count -> addWatches(count, ask(address, "wchs")), () -> withoutMntr.add(server));
@@ -152,6 +157,11 @@ public final class SourceLoad {
     /** Whether any server has responded. */
     public boolean isMeasured() {
         return serversWithConnections > 0;
+    }
+
+    /** Whether servers have responded, and all report that they hold nothing that a client has written. */
+    public boolean isUnused() {
+        return isMeasured() && unusedServers == serversWithConnections;
     }
 
     long watches() {

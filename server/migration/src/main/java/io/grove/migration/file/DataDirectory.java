@@ -60,9 +60,8 @@ public final class DataDirectory {
             skipped.removeIf(one -> one == zxid || (isEpochStart(one) && one < zxid));
         });
         if (last == 0 || last < begin) {
-            throw new IOException("no logs in " + logs
-                    + " go back to the snapshot: specify the dataLogDir (--logs, or in zoo.cfg), or import"
-                    + " with --snapshot-only if you can accept losing all later writes");
+            throw new MissingLogs("no logs in " + logs + " go back to the snapshot: the dataLogDir may be elsewhere"
+                    + (looksUnused(snapshots, logs) ? ", or ZooKeeper has never had a client" : ""));
         }
         if (skipped.higher(begin) != null) {
             throw new IOException("the snapshot at zxid 0x" + Long.toHexString(skipped.higher(begin)) + " is damaged,"
@@ -70,6 +69,23 @@ public final class DataDirectory {
         }
         progress.accept("read the logs in " + logs + " up to zxid 0x" + Long.toHexString(tree.zxid()));
         return tree;
+    }
+
+    /**
+     * Whether the files are those of a server that has never had a client. They prove nothing: until its second
+     * snapshot, a server whose logs are lost or elsewhere has the same files.
+     */
+    public static boolean looksUnused(Path snapshots, Path logs) throws IOException {
+        return files(logs, LOG).isEmpty() && isEpochStart(newestSnapshotZxid(snapshots));
+    }
+
+    /** Reads the tree of a server that is known to have never had a client. ZooKeeper 3.4 then has no snapshot. */
+    public static ForeignTree readUnused(Path snapshots, Consumer<String> progress) throws IOException {
+        if (!Files.isDirectory(snapshots.resolve(INNER)) || !files(snapshots, SNAPSHOT).isEmpty()) {
+            return read(snapshots, null, progress);
+        }
+        progress.accept("there is no snapshot in " + snapshots + " yet");
+        return ForeignTree.initial();
     }
 
     /** Whether this zxid marks the start of an epoch; no transaction has such a zxid. */

@@ -75,6 +75,18 @@ final class CapacityCheckTest {
         assertThat(measure(line(port)).summary()).isEqualTo("9 watches and 7 connections");
     }
 
+    @ParameterizedTest
+    @CsvSource({"0x0, 5, true", "0x200000000, 5, true", "0x200000000, 45, false", "0x100000001, 5, false"})
+    void anEnsembleIsUnusedOnlyIfEveryServerSaysSo(String zxid, int znodes, boolean isUnused) throws IOException {
+        String report = srvr(0) + "Zxid: %s\nMode: follower\nNode count: %d\n";
+
+        SourceLoad load = measure(
+                line(serve(Map.of("srvr", report.formatted("0x0", 5)))),
+                line(serve(Map.of("srvr", report.formatted(zxid, znodes)))));
+
+        assertThat(load.isUnused()).isEqualTo(isUnused);
+    }
+
     @Test
     void theDefaultWhitelistRevealsOnlyTheConnections() throws IOException {
         SourceLoad load = measure(line(serve(Map.of("srvr", srvr(7)))));
