@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- What `check-sites` runs: a ZooKeeper server with its AdminServer and its Prometheus provider. Not part of the build. -->
+<!-- What `check-sites` runs: ZooKeeper with its AdminServer and Prometheus provider. Not part of the build. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">

@@ -136,7 +136,8 @@ public final class MoveCheckCommand extends BaseCommand {
             ForeignTree tree = read(server.snapshots(), logs == null ? server.logs() : logs, load);
             Optional<String> doubt = tree.digest().doubt();
             if (tree.digest().differs()) {
-                advice.decide("grove move and grove import would reject this directory, and say: " + doubt.orElseThrow());
+                advice.decide(
+                        "grove move and grove import would reject this directory, and say: " + doubt.orElseThrow());
             } else if (doubt.isPresent()) {
                 advice.remark("no digest verifies the logs across an election. grove move needs none while it follows a"
                         + " leader; this directory needs grove move --ignore-digest or grove import"

@@ -508,7 +508,10 @@ final class MoveCheckTest {
     }
 
     private List<String> steps() {
-        return out.toString().lines().filter(line -> line.startsWith("# TO DO: ")).toList();
+        return out.toString()
+                .lines()
+                .filter(line -> line.startsWith("# TO DO: "))
+                .toList();
     }
 
     private GroveConfig loaded() throws IOException, ConfigException {

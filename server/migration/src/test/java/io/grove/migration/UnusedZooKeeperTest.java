@@ -79,7 +79,11 @@ final class UnusedZooKeeperTest {
     }
 
     private int runImport(String config) {
-        return run(new ImportCommand(), "import", config, directory.resolve("backup").toString());
+        return run(
+                new ImportCommand(),
+                "import",
+                config,
+                directory.resolve("backup").toString());
     }
 
     private int run(BaseCommand command, String... arguments) {

@@ -25,7 +25,8 @@ public final class RemainingSettings {
                     "ssl\\.(quorum\\.)?(crl|ocsp)|com\\.sun\\.net\\.ssl\\.checkRevocation",
                     OFF,
                     "members do not check revocation; use short-lived certificates"),
-            new Difference("ssl\\.(quorum\\.)?(ciphersuites|enabledProtocols|context\\.supplier\\.class)", OFF, OWN_TLS),
+            new Difference(
+                    "ssl\\.(quorum\\.)?(ciphersuites|enabledProtocols|context\\.supplier\\.class)", OFF, OWN_TLS),
             new Difference("ssl\\.(quorum\\.)?protocol", "|TLS|TLSv1\\.2", OWN_TLS),
             new Difference(
                     "ssl\\.clientHostnameVerification",

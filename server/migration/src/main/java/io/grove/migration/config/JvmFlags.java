@@ -20,8 +20,8 @@ import java.util.regex.Pattern;
  * The system properties with which ZooKeeper's scripts start a server. The shell scripts are read, never run.
  *
  * @param properties by name
- * @param names the names of all flags, such as {@code -javaagent} or {@code -Dfile.encoding}, even if only a shell could
- *     compute their values
+ * @param names the names of all flags, such as {@code -javaagent} or {@code -Dfile.encoding}, even if only a shell
+ *     could compute their values
  * @param origins where they were read
  * @param doubts one sentence for each thing that only a shell could compute
  */
@@ -99,7 +99,8 @@ public record JvmFlags(Map<String, String> properties, Set<String> names, List<S
                 properties.put(parts[0].substring(2), parts.length > 1 ? parts[1] : "");
             }
         }
-        return new JvmFlags(properties, names, origins, doubts.stream().distinct().toList());
+        return new JvmFlags(
+                properties, names, origins, doubts.stream().distinct().toList());
     }
 
     /** Evaluates a script's assignments, including quotes, comments and variables. */

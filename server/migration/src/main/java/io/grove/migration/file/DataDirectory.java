@@ -81,7 +81,8 @@ public final class DataDirectory {
 
     /** Reads the tree of a server that is known to have never had a client. ZooKeeper 3.4 then has no snapshot. */
     public static ForeignTree readUnused(Path snapshots, Consumer<String> progress) throws IOException {
-        if (!Files.isDirectory(snapshots.resolve(INNER)) || !files(snapshots, SNAPSHOT).isEmpty()) {
+        if (!Files.isDirectory(snapshots.resolve(INNER))
+                || !files(snapshots, SNAPSHOT).isEmpty()) {
             return read(snapshots, null, progress);
         }
         progress.accept("there is no snapshot in " + snapshots + " yet");
