@@ -213,7 +213,7 @@ final class MoveCheckTest {
                 "audit.enable=true | TO DO: audit.enable",
                 "audit.enable=true audit.impl.class=com.example.Logger | DECIDE: audit.impl.class",
                 "metricsProvider.className=com.example.Provider | DECIDE: metricsProvider.className",
-                PROMETHEUS + " | deploy/monitoring/zookeeper.yaml",
+                PROMETHEUS + " | monitoring/zookeeper.yaml",
                 PROMETHEUS + " metricsProvider.httpHost=127.0.0.1 | DECIDE: metricsProvider.httpHost",
                 PROMETHEUS + " metricsProvider.ssl.need.client.auth=true | DECIDE: metricsProvider.ssl",
                 "forceSync=no | TO DO: forceSync",

@@ -30,7 +30,7 @@ final class SitesTest {
     @CsvSource({
         // The site, its number of voters, a text in the advice, and the settings that need a decision.
         "official, 1, zookeeper.port=2181, ''",
-        "bitnami, 3, deploy/monitoring/zookeeper.yaml, ''",
+        "bitnami, 3, monitoring/zookeeper.yaml, ''",
         "solr, 0, there is no clientPort, ''",
         "kafka, 0, session.timeout.max=60000ms, ''",
         "dynamic, 3, Curator, ''",

@@ -90,7 +90,7 @@ public final class OperationsTranslation {
             return;
         }
         advice.step("metricsProvider.className: have Prometheus scrape /metrics on admin.port instead of port " + port
-                + ". The metric names differ, so load the recording rules deploy/monitoring/zookeeper.yaml for your"
+                + ". The metric names differ, so load the recording rules monitoring/zookeeper.yaml for your"
                 + " alerts and dashboards");
         address.ifPresent(host -> requireListenHost("metricsProvider.httpHost", host));
     }

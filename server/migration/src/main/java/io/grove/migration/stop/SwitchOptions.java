@@ -24,7 +24,8 @@ public final class SwitchOptions {
             paramLabel = "COMMAND",
             description = "A shell command that permanently stops the server named by the environment variables"
                     + " ZOOKEEPER_HOST and ZOOKEEPER_ID, such as 'ssh \"$ZOOKEEPER_HOST\" sudo systemctl stop"
-                    + " zookeeper'. As soon as Grove has caught up, it is run for each server in the right order.")
+                    + " zookeeper'. As soon as Grove has caught up, it is run for each server in the right order."
+                    + " ZOOKEEPER_SPARE is true if ZooKeeper keeps serving without that server.")
     private @Nullable String command;
 
     @Option(
