@@ -1,5 +1,6 @@
 package io.grove.cli.access;
 
+import io.grove.Grove;
 import io.grove.api.internal.health.ProductionRules;
 import io.grove.cli.ConnectedCommand;
 import io.grove.cli.Output;
@@ -12,15 +13,18 @@ import io.grove.client.AccessPolicy;
 import io.grove.client.GroveAdmin;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
+import io.grove.client.GroveReader;
 import io.grove.client.Identity;
 import io.grove.client.PathMode;
 import io.grove.client.Tenant;
 import io.grove.client.TenantUsage;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -166,12 +170,35 @@ abstract class TenantChange extends NewSecrets {
                     root == null ? "/" + name() : root.replaceFirst("(?<=[^/])/$", ""),
                     TenantLimit.changed(Tenant.Limits.NONE, given()),
                     false);
+            Set<Identity> allOwners = new HashSet<>(TenantCommand.owners(await(admin.policy()), tenant));
+            allOwners.addAll(owners());
+            // The ACLs are read first, because the caller may have no grant on the root once it is a closed path.
+            AdoptedAcls acls = new AdoptedAcls(tenant, allOwners, sampleAcls(tenant.root()));
             withPolicy(admin, policy -> add(admin, policy, tenant));
+            try {
+                acls.warn(admin, output());
+            } catch (GroveException e) {
+                warnOfUncheckedAcls(e);
+            }
             printUse(admin, true);
             if (isReport) {
                 warnIfUnprotected(admin, output());
             }
             return 0;
+        }
+
+        private AclSample sampleAcls(String path) {
+            try (GroveReader reader = Grove.reader(connection().clientConfig().withRoot("/"))) {
+                return AclSample.of(reader, path);
+            } catch (GroveException e) {
+                warnOfUncheckedAcls(e);
+                return AclSample.EMPTY;
+            }
+        }
+
+        /** Only a warning, so that an overloaded ensemble can still get a tenant with limits. */
+        private void warnOfUncheckedAcls(GroveException failure) {
+            output().warning("could not check the ACLs of existing znodes: " + failure.getMessage());
         }
 
         private void add(GroveAdmin admin, AccessPolicy policy, Tenant tenant) {

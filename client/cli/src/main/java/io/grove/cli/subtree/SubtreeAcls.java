@@ -86,7 +86,8 @@ public final class SubtreeAcls {
         return acl.entries().stream().anyMatch(SubtreeAcls::isHidden);
     }
 
-    static boolean isHidden(AclEntry entry) {
+    /** Whether an entry's password hash is hidden. */
+    public static boolean isHidden(AclEntry entry) {
         return entry.identity().scheme().equals(DIGEST) && entry.identity().id().endsWith(HIDDEN_HASH);
     }
 
@@ -102,7 +103,8 @@ public final class SubtreeAcls {
                 .collect(Collectors.toSet());
     }
 
-    private static AclEntry hidden(AclEntry entry) {
+    /** The entry as a caller without ADMIN sees it. */
+    public static AclEntry hidden(AclEntry entry) {
         String id = entry.identity().id();
         int colon = id.indexOf(':');
         return entry.identity().scheme().equals(DIGEST) && colon >= 0

@@ -10,6 +10,7 @@ import io.grove.client.Credential;
 import io.grove.client.GroveAdmin;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
+import io.grove.client.Identity;
 import io.grove.client.Tenant;
 import io.grove.deploy.cli.Commands.Outcome;
 import io.grove.server.testing.TestEnsemble;
@@ -20,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -99,6 +101,79 @@ class TenantCommandsTest {
         try (InputStream in = uri.toURL().openStream()) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
+    }
+
+    /** Creates an open root with one child that has this ACL, and returns the standard error of adopting the root. */
+    private static String adopt(String name, String acl, String owner) {
+        root.ok("create", "/" + name + "/config", "--parents");
+        root.ok("acl", "set", "/" + name + "/config", acl);
+        Outcome added = root.run("tenant", "add", name, "--owner", owner);
+        assertThat(added.exitCode()).as("%s", added).isZero();
+        return added.err();
+    }
+
+    @Test
+    void tenantAddPrintsTheCommandThatKeepsAnApplicationWorking() {
+        Identity jobs = Identity.digest("jobs", "password");
+        Commands application = stranger.with("--auth=digest:jobs:password");
+        String bind = "role bind jobs.owner " + jobs;
+
+        assertThat(adopt("jobs", jobs + ":rwcda,user:root:ra", "user:jobs"))
+                .contains("the ACL of /jobs/config names " + jobs, "grove " + bind + "\n");
+
+        assertRejected(application.run("set", "/jobs/config", "1"), 1, "NO_AUTH");
+        root.ok(words(bind));
+        application.ok("set", "/jobs/config", "1");
+    }
+
+    @Test
+    void tenantAddWarnsAboutAclsThatTheAdministratorCannotFullyRead() {
+        Identity other = Identity.digest("other", "password");
+
+        assertThat(adopt("masked", other + ":rwcda,world:anyone:r", "user:masked"))
+                .contains("grove role bind masked.owner digest:other:HASH", "grove whoami");
+        assertThat(adopt("unread", other + ":rwcda", "user:unread"))
+                .contains("the ACL of /unread/config", "grove role bind unread.owner IDENTITY", "grove whoami");
+    }
+
+    @Test
+    void tenantAddWarnsAboutOtherSchemesAndMakesNoReaderAnOwner() {
+        assertThat(adopt("kafka", "sasl:kafka:rwcda,x509:CN=a b:w,world:anyone:r", "user:kafka"))
+                .contains("grove role bind kafka.owner sasl:kafka", "grove role bind kafka.owner 'x509:CN=a b'");
+        assertThat(adopt("solr", "sasl:viewer:r,user:root:ra", "user:root")).doesNotContain("warning");
+        assertThat(adopt("search", "sasl:viewer:r,user:root:ra", "user:search"))
+                .contains("grove role grant search.readers /search r && grove role bind search.readers sasl:viewer")
+                .doesNotContain("search.owner sasl:viewer");
+    }
+
+    @Test
+    void tenantAddIsSilentAboutAclsThatAdmitTheOwner() {
+        String own = Identity.digest("own", "password").toString();
+
+        assertThat(List.of(
+                        adopt("public", "world:anyone:rwcda,sasl:other:rwcda", "user:public"),
+                        adopt("network", "ip:127.0.0.0/8:rwcda", "user:network"),
+                        adopt("private", own + ":rwcda", own),
+                        adopt("readable", own + ":rwcda,world:anyone:r", own),
+                        root.run("tenant", "add", "new", "--owner", "user:new").err()))
+                .noneMatch(err -> err.contains("ACL"));
+    }
+
+    @Test
+    void tenantAddChecksOnlyASampleOfALargeTree() {
+        root.ok("create", "/large/queue", "--parents");
+        root.ok("create", "/large/state/last", "--parents");
+        root.ok("acl", "set", "/large/state/last", "sasl:large:rwcda,world:anyone:r");
+        try (GroveClient client =
+                Grove.connect(ClientConfig.of(ensemble.channel("m1").authority()))) {
+            IntStream.range(0, 1_100)
+                    .mapToObj(i -> client.create("/large/queue/" + i, new byte[0]))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        }
+
+        assertThat(root.run("tenant", "add", "large").err())
+                .contains("checked the ACLs of only 104 znodes", "grove role bind large.owner sasl:large");
     }
 
     @Test
