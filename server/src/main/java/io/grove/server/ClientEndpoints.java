@@ -9,12 +9,13 @@ import io.grove.server.endpoint.EndpointTls;
 import io.grove.server.endpoint.NetworkBuffers;
 import io.grove.server.endpoint.grpc.GrpcEndpoint;
 import io.grove.server.endpoint.zookeeper.ZooKeeperEndpoint;
+import io.grove.server.http.HttpReply;
 import io.grove.server.peer.PeerCalls;
 import io.grove.server.pipeline.RequestPipeline;
 import io.grove.server.request.Overload;
 import io.grove.server.sasl.SaslSetupException;
 import io.grove.server.shares.Reserves;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,7 +53,7 @@ final class ClientEndpoints implements AutoCloseable {
     }
 
     /** The handler for ZooKeeper's commands on the admin port; null if ZooKeeper clients are not served. */
-    @Nullable UnaryOperator<String> commands() {
+    @Nullable Function<String, HttpReply> commands() {
         return config.servesZooKeeper() ? zookeeper::command : null;
     }
 

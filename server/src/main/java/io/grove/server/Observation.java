@@ -12,6 +12,7 @@ import io.grove.server.config.Settings;
 import io.grove.server.endpoint.AuditedRequests;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.EndpointTls;
+import io.grove.server.http.HttpReply;
 import io.grove.server.http.PageGuard;
 import io.grove.server.metrics.RecentEvents;
 import io.grove.server.metrics.ServerMeter;
@@ -24,7 +25,7 @@ import io.grove.server.tracing.Spans;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -95,7 +96,7 @@ final class Observation implements AutoCloseable {
     void start(
             EndpointServices services,
             Probe readiness,
-            @Nullable UnaryOperator<String> commands,
+            @Nullable Function<String, HttpReply> commands,
             @Nullable EndpointTls tls)
             throws ServerStartException {
         AdminPages pages = new AdminPages(

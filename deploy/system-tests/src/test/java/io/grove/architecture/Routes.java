@@ -1,7 +1,5 @@
 package io.grove.architecture;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.grove.api.internal.net.FreePorts;
 import io.grove.api.v1.ClusterServiceGrpc;
 import io.grove.api.v1.LockServiceGrpc;
@@ -65,12 +63,8 @@ final class Routes implements AutoCloseable {
                 .headers("content-type", "application/json", Browser.TOKEN, token)
                 .timeout(TestEnsemble.LONG);
         HttpResponse<InputStream> response = http.send(request.build(), BodyHandlers.ofInputStream());
-        try (InputStream body = response.body()) {
-            // An unknown ZooKeeper command also gets status 200, so the body must be checked, but only on the admin
-            // port: a console watch's body never ends.
-            return List.of(200, 204, 400).contains(response.statusCode())
-                    && !(port.equals("admin") && new String(body.readAllBytes(), UTF_8).contains("Unknown command"));
-        }
+        response.body().close(); // The body of a console watch never ends.
+        return List.of(200, 204, 400).contains(response.statusCode());
     }
 
     @Override

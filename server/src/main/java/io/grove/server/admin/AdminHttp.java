@@ -23,8 +23,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,9 +41,20 @@ import org.slf4j.LoggerFactory;
 public final class AdminHttp implements HttpService, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AdminHttp.class);
     private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
-    private static final String JSON = "application/json";
     private static final String COMMANDS = "/commands/";
     private static final long REQUEST_MS = 10_000;
+
+    private static final String NO_SNAPSHOT = "Grove does not support ZooKeeper's snapshot command; take backups with"
+            + " 'grove backup FILE' or the setting backup.folder (docs/operate/backup.md)";
+    private static final String NO_RESTORE = "Grove does not support ZooKeeper's restore command; restore a Grove"
+            + " backup with the setting restore.file (docs/tasks/restore-a-backup.md)";
+
+    /** What to use instead of ZooKeeper's backup commands, by path. They fail with any HTTP method. */
+    private static final Map<String, String> REPLACED_COMMANDS = Map.of(
+            COMMANDS + "snapshot", NO_SNAPSHOT,
+            COMMANDS + "snap", NO_SNAPSHOT,
+            COMMANDS + "restore", NO_RESTORE,
+            COMMANDS + "rest", NO_RESTORE);
 
     /** A page, and the thread that builds its responses one at a time. */
     private record Page(Executor executor, Supplier<HttpReply> response) {}
@@ -54,7 +65,7 @@ public final class AdminHttp implements HttpService, AutoCloseable {
     private final Workers scrapes = new Workers("grove-metrics", 1);
     private final Workers commandWorker = new Workers("grove-commands", 1);
     private final Map<String, Page> pages;
-    private final @Nullable UnaryOperator<String> commands;
+    private final @Nullable Function<String, HttpReply> commands;
     private final AdminGuard guard;
     private final long requestMs;
     private final int port;
@@ -91,9 +102,9 @@ public final class AdminHttp implements HttpService, AutoCloseable {
 
     /** The page at a path; null if there is none. */
     private @Nullable Page page(String path) {
-        UnaryOperator<String> known = commands;
+        Function<String, HttpReply> known = commands;
         return known != null && path.startsWith(COMMANDS)
-                ? new Page(commandWorker, () -> Responses.of(200, JSON, known.apply(path.substring(COMMANDS.length()))))
+                ? new Page(commandWorker, () -> Responses.closing(known.apply(path.substring(COMMANDS.length()))))
                 : pages.get(path);
     }
 
@@ -127,9 +138,13 @@ public final class AdminHttp implements HttpService, AutoCloseable {
 
     private void respond(
             HttpRequestHead request, @Nullable HttpReply rejection, Channel channel, Consumer<HttpReply> receiver) {
-        Page page = page("/" + request.call());
+        String path = "/" + request.call();
+        Page page = page(path);
+        String replacement = REPLACED_COMMANDS.get(path);
         if (rejection != null) {
             receiver.accept(rejection);
+        } else if (replacement != null) {
+            receiver.accept(Responses.line(501, replacement));
         } else if (!request.isGet()) {
             receiver.accept(Responses.line(405, "only GET and HEAD are allowed").with("allow", "GET, HEAD"));
         } else if (page == null) {

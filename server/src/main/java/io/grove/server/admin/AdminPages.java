@@ -1,7 +1,8 @@
 package io.grove.server.admin;
 
+import io.grove.server.http.HttpReply;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,10 +11,10 @@ import org.jspecify.annotations.Nullable;
  * @param metrics creates the metrics page
  * @param live whether the process should continue
  * @param ready whether the member is ready for clients
- * @param commands maps the name of a ZooKeeper command to its JSON response; null if commands are not served
+ * @param commands maps the name of a ZooKeeper command to its response; null if commands are not served
  */
 public record AdminPages(
         Supplier<String> metrics,
         Probe live,
         Probe ready,
-        @Nullable UnaryOperator<String> commands) {}
+        @Nullable Function<String, HttpReply> commands) {}

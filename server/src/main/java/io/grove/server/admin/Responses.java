@@ -10,8 +10,11 @@ final class Responses {
     private Responses() {}
 
     static HttpReply of(int status, String type, String text) {
-        return new HttpReply(
-                status, Map.of("content-type", type, "connection", "close"), ByteString.copyFromUtf8(text));
+        return closing(new HttpReply(status, Map.of("content-type", type), ByteString.copyFromUtf8(text)));
+    }
+
+    static HttpReply closing(HttpReply response) {
+        return response.with("connection", "close");
     }
 
     /** A human-readable line, which may repeat parts of the request. */

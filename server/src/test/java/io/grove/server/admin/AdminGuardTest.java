@@ -42,7 +42,7 @@ class AdminGuardTest {
                         () -> "grove_x 1\n",
                         () -> new Probe.Finding(true, "alive"),
                         () -> new Probe.Finding(true, "ready"),
-                        name -> "{}"),
+                        name -> Responses.of(200, "application/json", "{}")),
                 guard);
     }
 

@@ -40,7 +40,7 @@ class AdminHttpTest {
                         () -> "grove_x 1\n",
                         () -> new Probe.Finding(true, "alive"),
                         () -> ready,
-                        name -> "{\"command\" : \"" + name + "\"}"),
+                        name -> Responses.of(200, "application/json", "{\"command\" : \"" + name + "\"}")),
                 AdminGuard.OPEN);
     }
 

@@ -2,6 +2,7 @@ package io.grove.server.endpoint.zookeeper;
 
 import static java.util.Map.entry;
 
+import com.google.protobuf.ByteString;
 import io.grove.api.internal.text.JsonText;
 import io.grove.replication.Leadership;
 import io.grove.replication.Member;
@@ -10,6 +11,7 @@ import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
 import io.grove.server.config.ZooKeeperSettings;
 import io.grove.server.endpoint.EndpointServices;
+import io.grove.server.http.HttpReply;
 import io.grove.tree.SessionId;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,10 +57,14 @@ final class HttpCommands {
                 "connections", () -> connections(false));
     }
 
-    /** Returns a command's JSON response, which is an error for an unknown command. */
-    String response(String command) {
+    /**
+     * Returns a command's JSON response. An unknown command gets status 404, although ZooKeeper sends 200: ZooKeeper
+     * has more commands, and a script that uses one of them must not appear to succeed.
+     */
+    HttpReply response(String command) {
         String name = NAMES.getOrDefault(command, command);
         Map<String, @Nullable Object> response = new LinkedHashMap<>();
+        int status = 200;
         String error = null;
         Supplier<Map<String, Object>> known = commands.get(name);
         if (name.equals("is_read_only")) {
@@ -68,11 +74,13 @@ final class HttpCommands {
         } else if (known != null) {
             error = NOT_SERVING;
         } else if (!name.equals("ruok")) {
+            status = 404;
             error = "Unknown command: " + command;
         }
         response.put("command", name);
         response.putIfAbsent("error", error);
-        return JsonText.ZOOKEEPER.of(response);
+        ByteString json = ByteString.copyFromUtf8(JsonText.ZOOKEEPER.of(response));
+        return new HttpReply(status, Map.of("content-type", "application/json"), json);
     }
 
     private boolean isServing() {

@@ -8,6 +8,7 @@ import io.grove.server.endpoint.EndpointTls;
 import io.grove.server.endpoint.EventLoops;
 import io.grove.server.endpoint.LargeRequests;
 import io.grove.server.endpoint.NetworkBuffers;
+import io.grove.server.http.HttpReply;
 import io.grove.server.sasl.SaslSetupException;
 import io.grove.server.time.Workers;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
@@ -129,8 +130,8 @@ public final class ZooKeeperEndpoint implements AutoCloseable {
         return connections.admits(channel, true);
     }
 
-    /** Returns the JSON response to ZooKeeper's HTTP command {@code /commands/NAME}. Thread-safe; may take a while. */
-    public String command(String name) {
+    /** Returns the response to ZooKeeper's HTTP command {@code /commands/NAME}. Thread-safe; may take a while. */
+    public HttpReply command(String name) {
         return commands.response(name);
     }
 

@@ -14,6 +14,8 @@ import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -281,16 +283,49 @@ final class StandaloneMemberTest {
     }
 
     private String command(String name) throws IOException, InterruptedException {
-        URI address = URI.create("http://127.0.0.1:" + ensemble.server("m1").adminPort() + "/commands/" + name);
-        return HttpClient.newHttpClient()
-                .send(HttpRequest.newBuilder(address).build(), BodyHandlers.ofString())
-                .body();
+        HttpResponse<String> response = request("GET", name);
+        assertThat(response.statusCode()).as(name).isEqualTo(200);
+        return response.body();
+    }
+
+    private HttpResponse<String> request(String method, String command) throws IOException, InterruptedException {
+        URI address = URI.create("http://127.0.0.1:" + ensemble.server("m1").adminPort() + "/commands/" + command);
+        HttpRequest request = HttpRequest.newBuilder(address)
+                .method(method, BodyPublishers.noBody())
+                .build();
+        return HttpClient.newHttpClient().send(request, BodyHandlers.ofString());
+    }
+
+    /** ZooKeeper responds to an unknown command with status 200, which {@code curl --fail} takes for a success. */
+    @Test
+    void unknownCommandsFail() throws Exception {
+        for (String name : List.of("nonsense", "stat_reset", "ruok/more", "")) {
+            HttpResponse<String> response = request("GET", name);
+
+            assertThat(response.statusCode()).as(name).isEqualTo(404);
+            assertThat(response.body()).contains("\"error\" : \"Unknown command: " + name + "\"");
+            assertThat(request("POST", name).statusCode()).as(name).isEqualTo(405);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "GET, snapshot?streaming=true, grove backup",
+        "GET, snap, grove backup",
+        "POST, restore, restore.file",
+        "POST, rest, restore.file"
+    })
+    void snapshotAndRestoreFailAndNameTheirReplacement(String method, String name, String replacement)
+            throws Exception {
+        HttpResponse<String> response = request(method, name);
+
+        assertThat(response.statusCode()).isEqualTo(501);
+        assertThat(response.body()).contains(replacement);
     }
 
     @Test
     void commandsAreServedOverHttp() throws Exception {
         assertThat(command("ruok")).isEqualTo("{\n  \"command\" : \"ruok\",\n  \"error\" : null\n}");
-        assertThat(command("nonsense")).contains("\"error\" : \"Unknown command: nonsense\"");
         assertThat(command("leader")).contains("\"error\" : \"server is not initialized\"");
         assertThat(command("is_read_only"))
                 .isEqualTo("{\n  \"read_only\" : false,\n  \"command\" : \"is_read_only\",\n  \"error\" : null\n}");
