@@ -1,5 +1,6 @@
 package io.grove.migration;
 
+import io.grove.cli.DataFolders.RefusedException;
 import io.grove.cli.JsonLine;
 import io.grove.cli.Output;
 import io.grove.cli.OutputFormat;
@@ -16,21 +17,38 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/** {@code grove export}: converts a backup to other formats. */
+/** {@code grove export}: converts a backup, or the data of a stopped ensemble, to other formats. */
 @Command(
         name = "export",
         description = {
             "Converts a backup to JSON or to a ZooKeeper data directory.",
             "Writes one JSON object per znode and line, with data in Base64, or a ZooKeeper data directory without"
-                    + " ephemeral znodes. 'grove import' reads both. Neither includes the access policy."
+                    + " ephemeral znodes. 'grove import' reads both. Neither includes the access policy.",
+            "To go back to ZooKeeper without losing writes, stop the members, and pass their data directories instead"
+                    + " of a backup."
         })
 public final class ExportCommand extends SnapshotFileCommand {
+    private static final String LATER_WRITES = "a backup does not show whether its ensemble still accepted writes."
+            + " ZooKeeper will lack any later writes, reuse their sequence numbers, and may reject running clients."
+            + " To lose nothing, stop the members and export their data directories:"
+            + " docs/tasks/go-back-to-zookeeper.md";
+
+    @Parameters(
+            index = "1..*",
+            paramLabel = "DIR",
+            description =
+                    "If FILE is a stopped member's data directory: the directories of the other members, or copies."
+                            + " A majority of the voters is required, and the newest data is exported.")
+    private List<Path> others = new ArrayList<>();
+
     @Option(
             names = "--zookeeper",
             paramLabel = "FOLDER",
@@ -40,7 +58,34 @@ public final class ExportCommand extends SnapshotFileCommand {
     private @Nullable Path zookeeper;
 
     @Override
+    public Integer call() throws IOException {
+        if (others.isEmpty() && !Files.isDirectory(file())) {
+            return super.call();
+        }
+        StoppedEnsemble ensemble;
+        try {
+            ensemble = StoppedEnsemble.read(
+                    Stream.concat(Stream.of(file()), others.stream()).toList());
+        } catch (RefusedException e) {
+            return rejected(e.reason(), String.valueOf(e.getMessage()));
+        }
+        export(ensemble.newest().state());
+        output().remark("The export has the newest data of " + String.join(", ", ensemble.voters())
+                + ". It has all acknowledged writes, unless a member ran after its directory was copied.");
+        output().remark("Make sure that the members do not start again.");
+        return 0;
+    }
+
+    @Override
     protected int run(MachineState state, long bytes) throws IOException {
+        export(state);
+        if (zookeeper != null) {
+            output().warning(LATER_WRITES);
+        }
+        return 0;
+    }
+
+    private void export(MachineState state) throws IOException {
         Remarks.aboutLost(state.access()).ifPresent(output()::incomplete);
         state.access().tenants().forEach((name, tenant) -> {
             if (tenant.moveState().isAway()) {
@@ -48,8 +93,13 @@ public final class ExportCommand extends SnapshotFileCommand {
             }
         });
         if (zookeeper != null) {
-            return write(state, zookeeper);
+            write(state, zookeeper);
+        } else {
+            print(state);
         }
+    }
+
+    private void print(MachineState state) {
         Output output = output();
         if (output.format() == OutputFormat.TEXT) {
             output = new Output(output.out(), output.err(), OutputFormat.JSON);
@@ -60,10 +110,9 @@ public final class ExportCommand extends SnapshotFileCommand {
                     walk.path().value(),
                     "");
         }
-        return 0;
     }
 
-    private int write(MachineState state, Path directory) throws IOException {
+    private void write(MachineState state, Path directory) throws IOException {
         PrivateFiles.ensureDirectoryAndParents(directory);
         try (Stream<Path> files = Files.list(directory)) {
             if (files.anyMatch(file -> !file.endsWith("myid"))) {
@@ -86,6 +135,5 @@ public final class ExportCommand extends SnapshotFileCommand {
                         new JsonLine().put("file", file.toString()).put("remarks", String.join("; ", remarks)),
                         file,
                         text);
-        return 0;
     }
 }
