@@ -8,6 +8,8 @@ with one of these comments:
     # repeat until ...   the command is repeated until its exit code and output are as shown
     # keeps running      the command runs until the end of the page; a later block without a prompt has more output
 
+A command that begins with `export` also applies to the page's later commands on that machine.
+
 A block such as `properties file=PATH` shows a file on the workstation. Of a page in docs/operate, only the blocks that
 begin with a prompt are run.
 """
@@ -19,7 +21,7 @@ from difflib import SequenceMatcher
 from pathlib import Path
 
 OMITTED = "..."
-PROMPT = re.compile(r"(workstation|terminal-\d|grove-\d|grove-\{\d(?:,\d)+\})\$ (.*)")
+PROMPT = re.compile(r"(workstation|terminal-\d|(?:grove|zk)-(?:\d|\{\d(?:,\d)+\}))\$ (.*)")
 
 # Patterns for output that differs from run to run, and is ignored: ids, numbers and times, and the leader. The digits
 # in names such as m1 are compared.
@@ -50,8 +52,9 @@ class Step:
     @property
     def machines(self) -> list[str]:
         """The machines that the prompt names."""
-        if self.prompt.startswith("grove-"):
-            return [f"grove-{number}" for number in re.findall(r"\d", self.prompt)]
+        kind, _, numbers = self.prompt.partition("-")
+        if kind in ("grove", "zk"):
+            return [f"{kind}-{number}" for number in re.findall(r"\d", numbers)]
         return ["workstation"]
 
     @property

@@ -104,6 +104,7 @@ class Reader:
         self._rewrites = rewrites
         self._running: list[Process] = []
         self._values: dict[str, str] = {}
+        self._exports: dict[str, str] = {}
 
     def follow(self) -> None:
         """Sets up the situation that the page begins with, and runs all of its steps."""
@@ -130,14 +131,17 @@ class Reader:
     def _run(self, step: Step, machine: str) -> list[str]:
         command = re.sub(r"\b[A-Z]+\b", lambda word: self._values.get(word[0], word[0]), step.command)
         print(f"{machine}$ {command}" if command else "(more output)", flush=True)
+        script = self._exports.get(machine, "") + command
+        if command.startswith("export "):
+            self._exports[machine] = script + "\n"
         deadline = time.monotonic() + TIMEOUT_SECONDS
         if not command or command.endswith("# keeps running"):
             if command:
-                self._running.append(Process("on", machine, command))
+                self._running.append(Process("on", machine, script))
             code, real = 0, self._await_output(step)
         else:
             while True:
-                process = Process("on", machine, command)
+                process = Process("on", machine, script)
                 code, real = process.finish(), process.lines
                 is_as_shown = code == step.exit_code and (self._rewrites or self._matches(step, real))
                 if is_as_shown or "# repeat until " not in command or time.monotonic() > deadline:
