@@ -29,6 +29,9 @@ PAGES = [
     DOCS / "operate/backup.md",
     *(DOCS / f"tasks/{name}.md" for name in TASKS.split()),
 ]
+# These pages need ZooKeeper and empty members instead of tutorial 2. The move must also work after going back.
+ZOOKEEPER_TASKS = "move-to-other-hosts go-back-to-zookeeper move-to-other-hosts"
+ZOOKEEPER_PAGES = [DOCS / f"tasks/{name}.md" for name in ZOOKEEPER_TASKS.split()]
 
 # Placeholders in commands, each with the pattern that extracts its value from the latest matching output.
 PLACEHOLDERS = {
@@ -37,7 +40,13 @@ PLACEHOLDERS = {
     "ZXID": r"^\S+ +(\d+) .*  - /",
 }
 # For each page, a pattern for output that is ignored because the member that it names may vary.
-VARIES = {"first-steps": r"\(lead\w+\)|\bm\d", "renew-certificates": r"subject=CN=m\d", "back-up": r"^member +m\d"}
+VARIES = {
+    "first-steps": r"\(lead\w+\)|\bm\d",
+    "renew-certificates": r"subject=CN=m\d",
+    "back-up": r"^member +m\d",
+    "move-to-other-hosts": r"(?<=Mode: )\w+|0x\w+",
+    "go-back-to-zookeeper": r"(?<=Mode: )\w+",
+}
 # Matches progress messages, which are ignored because commands print them only when they are slow.
 PROGRESS = re.compile(r"[Ww]aiting for |replaying the history")
 
@@ -123,10 +132,10 @@ class Reader:
             process.interrupt()
         if self._rewrites:
             rewrite(self._page, list(outputs.values()))
-        if self._page.parent.name == "tasks":
+        if self._page.parent.name == "tasks" and self._page not in ZOOKEEPER_PAGES:
             run_script(HERE / "settled")
         if (cleanup := HERE / "cleanups" / self._page.stem).exists():
-            run_script(cleanup)
+            print(run_script(cleanup).output.decode(), end="")
 
     def _run(self, step: Step, machine: str) -> list[str]:
         command = re.sub(r"\b[A-Z]+\b", lambda word: self._values.get(word[0], word[0]), step.command)
@@ -174,17 +183,19 @@ def main() -> int:
     """Returns 1 at the first page that is wrong, because later pages depend on it."""
     parser = argparse.ArgumentParser(prog="deploy/manual/run")
     parser.add_argument("--rewrite", action="store_true")
+    parser.add_argument("--zookeeper", action="store_true")
     parser.add_argument("names", nargs="*", metavar="PAGE")
     arguments = parser.parse_args()
-    if unlisted := set(DOCS.glob("tasks/**/*.md")) - set(PAGES):
+    if unlisted := set(DOCS.glob("tasks/**/*.md")) - {*PAGES, *ZOOKEEPER_PAGES}:
         parser.error(f"add these pages to TASKS in walk.py: {', '.join(page.stem for page in unlisted)}")
-    known = {page.stem for page in PAGES}
+    pages = ZOOKEEPER_PAGES if arguments.zookeeper else PAGES
+    known = {page.stem for page in pages}
     names = set(arguments.names) or known
     if names - known:
         parser.error(f"unknown pages: {', '.join(names - known)}")
     if names != {"first-steps"}:
         names.add(SETUP.stem)
-    for page in (page for page in PAGES if page.stem in names):
+    for page in (page for page in pages if page.stem in names):
         title, began = page.relative_to(DOCS.parent), time.monotonic()
         try:
             Reader(page, arguments.rewrite).follow()
