@@ -177,6 +177,8 @@
               <testExcludes>
                 <testExclude>**/src/**</testExclude>
                 <testExclude>**/target/**</testExclude>
+                <!-- Needs ElasticJob. deploy/manual/zookeeper/build compiles it, with warnings as errors. -->
+                <testExclude>manual/zookeeper/Job.java</testExclude>
               </testExcludes>
               <outputDirectory>${project.build.directory}/single-file-programs</outputDirectory>
               <compilerArgs combine.children="append">
