@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Warns about existing ACLs that would lock out a new tenant's owners. A grant never overrides an ACL, so an application
- * that replaces its credential with an owner's secret loses the znodes whose ACLs name its former identity.
+ * Warns about existing ACLs that would lock out a new tenant's owners. A grant never overrides an ACL, so an
+ * application that replaces its credential with an owner's secret loses the znodes whose ACLs name its former identity.
  */
 record AdoptedAcls(Tenant tenant, Collection<Identity> owners, AclSample sample) {
     private static final int IDENTITIES_MAX = 5;
