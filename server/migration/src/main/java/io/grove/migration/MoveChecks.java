@@ -1,6 +1,7 @@
 package io.grove.migration;
 
 import io.grove.client.ClientConfig;
+import io.grove.client.GroveException;
 import io.grove.client.internal.EnsembleSurvey;
 import io.grove.migration.check.CapacityCheck;
 import io.grove.migration.check.ClientRoutes;
@@ -50,10 +51,15 @@ final class MoveChecks implements Move.Precondition {
         }
         ClientRoutes routes = ClientRoutes.to(members);
         if (!routes.unfitMembers().isEmpty()) {
-            report("not all members can serve ZooKeeper's clients: " + String.join("; ", routes.unfitMembers()), "");
+            report(
+                    "not all members can serve ZooKeeper's clients: " + String.join("; ", routes.unfitMembers()),
+                    ". Start or configure them, and repeat the command");
         }
-        Optional<String> curator =
-                options.areAddressesIgnored() ? Optional.empty() : routes.curatorProblem(zookeeper.configurations());
+        // A standalone server tells Curator no addresses, even if its file has a server.N line.
+        boolean isStandalone = zookeeper.voters().isSingle() && !zookeeper.isConfirmed();
+        Optional<String> curator = options.areAddressesIgnored() || isStandalone
+                ? Optional.empty()
+                : routes.curatorProblem(zookeeper.configurations());
         if (curator.isPresent()) {
             losesCuratorClients = true;
             report(curator.get(), ". If no client uses Curator, add --ignore-client-addresses");
@@ -65,6 +71,18 @@ final class MoveChecks implements Move.Precondition {
             throw new IOException(finding + wayOut);
         }
         progress.accept("warning: " + finding);
+    }
+
+    /** After the switch, warns about members that may not have opened their ZooKeeper port. */
+    void confirmPorts() {
+        try {
+            for (String member : ClientRoutes.unconfirmedMembers(EnsembleSurvey.of(grove, true))) {
+                progress.accept("warning: " + member + " does not answer ZooKeeper's clients on this machine. If its"
+                        + " log has port_not_free_after_move, stop the program that holds the port");
+            }
+        } catch (GroveException e) {
+            progress.accept("warning: could not check the members' ZooKeeper ports: " + e.getMessage());
+        }
     }
 
     /** Whether Curator clients were found unable to reach Grove. */

@@ -1,10 +1,12 @@
 package io.grove.migration;
 
 import io.grove.cli.BaseCommand;
+import io.grove.cli.ClientSource;
 import io.grove.cli.ConnectionOptions;
 import io.grove.cli.GroveCli;
 import io.grove.cli.JsonLine;
 import io.grove.cli.OutputOptions;
+import io.grove.cli.StopSignal;
 import io.grove.client.GroveException;
 import io.grove.migration.config.ServerConfig;
 import io.grove.migration.config.Voters;
@@ -106,6 +108,9 @@ public final class MoveCommand extends BaseCommand {
         // A restarted pod has a new address under the same name.
         Security.setProperty("networkaddress.cache.ttl", "1");
         Ticker ticker = new SystemTicker();
+        // A signal must not leave stop commands running, or the operator without advice.
+        ClientSource process = (ClientSource) spec().root().userObject();
+        StopSignal signal = switching.isAutomatic() ? process.takeStopSignal() : new StopSignal();
         try (MoveSteps steps = new MoveSteps(connection.configWithoutSession(), ticker, this::printRemark)) {
             ZooCfg config = ZooCfg.read(file);
             VoterSurvey survey = VoterSurvey.take(config);
@@ -118,7 +123,7 @@ public final class MoveCommand extends BaseCommand {
             if (before.isFinished()) {
                 return reportFinished(config, survey, before.sourceZxid());
             }
-            return move(config, survey, steps, ticker);
+            return move(config, survey, steps, signal, ticker);
         } catch (AccessDeniedException e) {
             throw e; // The message is only a path; the error handler shared by all commands adds the explanation.
         } catch (GroveException e) {
@@ -127,10 +132,13 @@ public final class MoveCommand extends BaseCommand {
         } catch (IOException | IllegalArgumentException e) {
             output.output().failure("REFUSED", String.valueOf(e.getMessage()), Optional.empty());
             return GroveCli.REFUSED;
+        } finally {
+            signal.finished();
+            process.giveBack(signal);
         }
     }
 
-    private int move(ZooCfg config, VoterSurvey survey, MoveSteps steps, Ticker ticker)
+    private int move(ZooCfg config, VoterSurvey survey, MoveSteps steps, StopSignal signal, Ticker ticker)
             throws IOException, InterruptedException {
         MoveChecks checks =
                 new MoveChecks(config, survey, connection.configWithoutSession(), switching, this::printRemark);
@@ -138,6 +146,9 @@ public final class MoveCommand extends BaseCommand {
         try (Source source = source(config, survey, ticker);
                 AutomaticSwitch automatic =
                         switching.prepare(source, config, survey.voters(), ticker, this::printRemark)) {
+            if (automatic != null) {
+                var unused = signal.stopped().thenRun(automatic::cancel);
+            }
             Move.Done done;
             try {
                 done = new Move(steps, checks, automatic, !isDigestIgnored, ticker, this::printRemark).run(source);
@@ -155,6 +166,9 @@ public final class MoveCommand extends BaseCommand {
             printRemark(steps.recovery());
             throw e;
         }
+        if (switching.isAutomatic() && restarted.isEmpty()) {
+            checks.confirmPorts();
+        }
         if (checks.losesCuratorClients()) {
             printRemark(
                     "warning: restart the Curator clients with the members' addresses, or they will not find Grove");
@@ -164,7 +178,8 @@ public final class MoveCommand extends BaseCommand {
 
     private int reportRestart(List<Voters.Server> restarted) {
         String problem = "Grove serves, but ZooKeeper has started again: " + restarted
-                + ". Stop it for good at once, because Grove will not get the writes that it accepts";
+                + ". The other servers may follow, and Grove will not get the writes that they accept. Stop all servers"
+                + " at once, in a way that keeps their supervisors from restarting them";
         output.output().failure("ZOOKEEPER_RESTARTED", problem, Optional.empty());
         return GroveCli.DEGRADED;
     }

@@ -47,9 +47,21 @@ class SwitchFaultsIT {
                 assertZooKeeperRecovers(old);
             }
 
+            MovingZooKeeper.Run terminated = move(old, 2, "echo $$ >\"$HERE/shell\"; kill \"$PPID\"; sleep 600");
+            assertThat(terminated.exitCode()).as(terminated.output()).isIn(1, 143);
+            assertThat(terminated.output()).contains("interrupted", "start them again");
+            long shell =
+                    Long.parseLong(Files.readString(directory.resolve("shell")).strip());
+            Distribution.longDeadline()
+                    .await(
+                            "the end of the stop command",
+                            () -> ProcessHandle.of(shell).isEmpty());
+            assertZooKeeperRecovers(old);
+
             MovingZooKeeper.Run whole = move(old, 0, "true");
 
             assertThat(whole.exitCode()).as(whole.output()).isZero();
+            assertThat(whole.output()).doesNotContain("warning");
             old.assertMoved();
         }
     }

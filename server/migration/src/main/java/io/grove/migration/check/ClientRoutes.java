@@ -5,6 +5,7 @@ import io.grove.client.MemberStatus;
 import io.grove.client.internal.EnsembleSurvey;
 import io.grove.migration.config.Voters;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -53,6 +54,23 @@ public final class ClientRoutes {
         boolean listsAll =
                 status.openPorts().stream().anyMatch(port -> port.name().equals("client"));
         return new Member(entry.name(), hosts, ports, ports.isEmpty() && listsAll ? "has no zookeeper.port" : "");
+    }
+
+    /**
+     * After the move, the members on whose plaintext ZooKeeper port no member answers, each with its address. Another
+     * program may hold the port, but a firewall may also hide it from this machine.
+     */
+    public static List<String> unconfirmedMembers(EnsembleSurvey survey) {
+        List<String> unconfirmed = new ArrayList<>();
+        for (EnsembleSurvey.Entry entry : survey.members()) {
+            String host = MemberAddress.parse(entry.address()).host();
+            entry.status().stream()
+                    .flatMap(status -> status.openPorts().stream())
+                    .filter(open -> open.name().equals("zookeeper"))
+                    .filter(open -> !new ClientPort(new InetSocketAddress(host, open.port())).isServedByGrove())
+                    .forEach(open -> unconfirmed.add(entry.name() + " at " + host + ":" + open.port()));
+        }
+        return unconfirmed;
     }
 
     /** The members that could not serve ZooKeeper's clients, as sentences. */

@@ -5,18 +5,14 @@ import io.grove.migration.config.ServerLine;
 import io.grove.migration.config.Voters.Server;
 import io.grove.migration.config.ZooCfg;
 import io.grove.migration.config.ZooSettings;
-import io.grove.migration.remote.QuorumAccess;
-import io.grove.migration.remote.ServerMonitor;
 import io.grove.migration.source.StandaloneServer;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
@@ -26,7 +22,6 @@ import java.util.regex.Pattern;
 
 /** The watches and connections of a running ZooKeeper, summed over the four-letter commands of all its servers. */
 public final class SourceLoad {
-    private static final int RESPONSE_BYTES_MAX = 1 << 20;
     private static final Pattern CONNECTIONS = Pattern.compile("(?m)^Connections: (\\d{1,9})$");
     /** With the Prometheus metrics provider, the count is a floating-point number such as 12.0 or 1.2E7. */
     private static final Pattern WATCHES = Pattern.compile("(?m)^zk_watch_count\t(\\d{1,12}|\\d{1,7}\\.\\d+(E\\d)?)$");
@@ -78,15 +73,14 @@ public final class SourceLoad {
             servers.put(Server.STANDALONE.number(), Server.STANDALONE);
         }
         SourceLoad load = new SourceLoad();
-        Set<InetSocketAddress> asked = new HashSet<>();
+        Set<ClientPort> asked = new HashSet<>();
         for (Server server : servers.values()) {
-            int port = clientPort(server, config);
-            InetSocketAddress address = new InetSocketAddress(clientHost(server, config, servers.size()), port);
+            Optional<ClientPort> port = ClientPort.of(server, config, servers.size() == 1);
             // Each address is queried once. zoo.cfg has only one clientPort, so servers on the same host seem to have
             // the same address.
-            if (port == 0 || !asked.add(address)) {
+            if (port.isEmpty() || !asked.add(port.get())) {
                 load.unreachable.add(server);
-            } else if (!load.add(server, address)) {
+            } else if (!load.add(server, port.get())) {
                 (observers.contains(server) ? load.absentObservers : load.unreachable).add(server);
             }
         }
@@ -101,22 +95,9 @@ public final class SourceLoad {
         return lines;
     }
 
-    private static int clientPort(Server server, ZooCfg config) {
-        String shared = config.get("clientPort");
-        return server.clientPort() == 0 && shared.matches("\\d{1,5}") && Integer.parseInt(shared) <= ServerLine.PORT_MAX
-                ? Integer.parseInt(shared)
-                : server.clientPort();
-    }
-
-    private static String clientHost(Server server, ZooCfg config, int servers) {
-        String bound =
-                server.clientHost().isEmpty() && servers == 1 ? config.get("clientPortAddress") : server.clientHost();
-        return ServerList.address(bound).isEmpty() ? server.host() : bound;
-    }
-
-    /** Returns whether a ZooKeeper server serves clients at the address. */
-    private boolean add(Server server, InetSocketAddress address) {
-        String summary = ask(address, "srvr");
+    /** Returns whether a ZooKeeper server serves clients on the port. */
+    private boolean add(Server server, ClientPort port) {
+        String summary = port.ask("srvr");
         OptionalLong open = find(CONNECTIONS, summary);
         if (open.isEmpty() || summary.contains(StandaloneServer.GROVE_VERSION)) {
             return false;
@@ -124,8 +105,8 @@ public final class SourceLoad {
         serversWithConnections++;
         unusedServers += UNUSED.matcher(summary).find() ? 1 : 0;
         connections += Math.max(0, open.getAsLong() - 1); // One connection is this command's own.
-        find(WATCHES, ask(address, "mntr"))
-                .ifPresentOrElse(count -> addWatches(count, ask(address, "wchs")), () -> withoutMntr.add(server));
+        find(WATCHES, port.ask("mntr"))
+                .ifPresentOrElse(count -> addWatches(count, port.ask("wchs")), () -> withoutMntr.add(server));
         return true;
     }
 
@@ -140,15 +121,6 @@ public final class SourceLoad {
     }
 
     /** Returns an empty text if the server does not respond. */
-    private static String ask(InetSocketAddress address, String command) {
-        try (Socket socket = QuorumAccess.PLAIN.connect(address, ServerMonitor.RESPONSE_MS)) {
-            socket.getOutputStream().write(command.getBytes(StandardCharsets.US_ASCII));
-            return new String(socket.getInputStream().readNBytes(RESPONSE_BYTES_MAX), StandardCharsets.US_ASCII);
-        } catch (IOException silent) {
-            return "";
-        }
-    }
-
     private static OptionalLong find(Pattern number, String response) {
         Matcher match = number.matcher(response);
         return match.find() ? OptionalLong.of(Math.round(Double.parseDouble(match.group(1)))) : OptionalLong.empty();

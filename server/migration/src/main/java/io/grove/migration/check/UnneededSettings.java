@@ -83,12 +83,12 @@ final class UnneededSettings {
             """;
 
     /**
-     * Settings of clients, which share JVMFLAGS with the server, and two that many guides list but ZooKeeper ignores.
+     * Settings of clients, which share JVMFLAGS with the server, and some that many guides list but ZooKeeper ignores.
      */
     private static final String IGNORED_BY_SERVERS = """
             client.secure clientCnxnSocket disableAutoWatchReset request.timeout sasl.client sasl.clientconfig
             sasl.client.username sasl.client.canonicalize.hostname server.principal server.realm jaasLoginRenew
-            requireClientAuthScheme
+            requireClientAuthScheme quorum.auth.learner.loginContext quorum.auth.server.loginContext
             """;
 
     private static final Set<String> NAMES =

@@ -54,7 +54,7 @@ public record Voters(SortedMap<Long, Server> servers, boolean isMajority, List<S
         String dynamic = config.get("dynamicConfigFile");
         if (!dynamic.isEmpty() && !Files.isRegularFile(config.find(dynamic))) {
             throw new IOException(config.file() + " names the dynamicConfigFile " + dynamic
-                    + ", which is missing: copy it too, or copy its lines into the configuration file");
+                    + ", which is missing: copy it to that path, or replace that line with its content");
         }
         ZooCfg lines = dynamic.isEmpty() ? config : ZooCfg.read(config.find(dynamic));
         SortedMap<Long, Server> servers = new TreeMap<>();

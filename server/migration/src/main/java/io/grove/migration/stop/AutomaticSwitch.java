@@ -5,13 +5,14 @@ import io.grove.migration.remote.Instruction;
 import io.grove.server.time.Ticker;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Follows the instructions of a move in the operator's place. It decides only when to stop a server. Whether Grove may
@@ -38,8 +39,8 @@ public final class AutomaticSwitch implements AutoCloseable {
     private final Duration timeout;
     private final Ticker ticker;
     private final Consumer<String> progress;
-    private final List<Stop> stops = new ArrayList<>();
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private final List<Stop> stops = new CopyOnWriteArrayList<>();
+    private final CountDownLatch cancelled = new CountDownLatch(1);
 
     /** Whether a server that ZooKeeper needs for its quorum is being stopped, or has stopped. */
     private boolean isOutage;
@@ -52,13 +53,18 @@ public final class AutomaticSwitch implements AutoCloseable {
     interface Servers {
         Instruction instruction();
 
-        List<Voters.Server> runningObservers();
+        List<Voters.Server> voters();
+
+        List<Voters.Server> observers();
 
         /** Whether the server is known to have stopped. */
         boolean hasStopped(Voters.Server server);
 
         /** Whether the server responds. */
         boolean runs(Voters.Server server);
+
+        /** Whether the server says that it does not serve clients. Asks the server. */
+        boolean isOutsideQuorum(Voters.Server server);
 
         void close();
     }
@@ -117,35 +123,68 @@ public final class AutomaticSwitch implements AutoCloseable {
      * @throws IOException if a stop has failed, or if the move cannot finish
      */
     public void advance(boolean isGroveReady) throws IOException {
+        if (cancelled.getCount() == 0) {
+            throw new IOException("the command was interrupted");
+        }
         for (Stop stop : stops) {
             verify(stop);
         }
-        Instruction instruction = zookeeper.instruction();
-        boolean isStopping = stops.stream().anyMatch(stop -> !stop.isVerified);
-        if (isStopping || !instruction.isObstacle() || !(isGroveReady || isOutage)) {
+        if (stops.stream().anyMatch(stop -> !stop.isVerified) || !(isGroveReady || isOutage)) {
             lastWithoutObstacleNanos = ticker.nanos();
-        } else if (isOutage || hasPassed(lastWithoutObstacleNanos, OBSTACLE_MAX)) {
-            throw new IOException(instruction.text());
-        }
-        if (isStopping || instruction.servers().isEmpty()) {
             return;
         }
+        Instruction instruction = zookeeper.instruction();
+        Optional<String> obstacle = obstacle(instruction);
+        if (obstacle.isPresent()) {
+            if (isOutage || hasPassed(lastWithoutObstacleNanos, OBSTACLE_MAX)) {
+                throw new IOException(obstacle.get());
+            }
+            return;
+        }
+        lastWithoutObstacleNanos = ticker.nanos();
         if (isOutage) {
             stop(instruction.servers());
-        } else if (isGroveReady) {
+        } else if (!instruction.servers().isEmpty()) {
             advanceWhileServing(instruction);
         }
     }
 
+    /** Why the switch cannot continue; empty if it can, or if it only has to wait. */
+    private Optional<String> obstacle(Instruction instruction) {
+        if (instruction.isObstacle()) {
+            return Optional.of(instruction.text());
+        }
+        if (isOutage) {
+            return Optional.empty();
+        }
+        if (!instruction.isStop()
+                && !stops.isEmpty()
+                && zookeeper.voters().stream().anyMatch(zookeeper::runs)) {
+            return Optional.of("the command has found no leader to follow since it stopped the spare servers");
+        }
+        // The spare servers are counted among those that run, so the quorum needs all the others.
+        return instruction.servers().stream()
+                .filter(server ->
+                        !instruction.spare().isEmpty() && !instruction.spare().contains(server))
+                .filter(zookeeper::isOutsideQuorum)
+                .findFirst()
+                .map(server -> server + " runs, but is not part of ZooKeeper's quorum. Repair it, or stop it and"
+                        + " repeat the command with --stopped " + server.number());
+    }
+
     private void advanceWhileServing(Instruction instruction) throws IOException {
-        List<Voters.Server> spare = new ArrayList<>(zookeeper.runningObservers());
-        spare.addAll(instruction.spare());
+        List<Voters.Server> spare = Stream.concat(
+                        zookeeper.observers().stream().filter(zookeeper::runs), instruction.spare().stream())
+                .toList();
         if (!spare.isEmpty()) {
             stop(spare);
         } else if (stops.isEmpty() || hasPassed(lastStopNanos, RESTART_WATCH)) {
+            if (stops.isEmpty()) {
+                progress.accept("no server is spare, so there is no trial of the stop command");
+            }
             isOutage = true;
             outageNanos = ticker.nanos();
-            progress.accept("the switch begins: clients have no service until Grove serves");
+            progress.accept("the switch begins: clients have no service from the next stop until Grove serves");
             stop(instruction.servers());
         }
     }
@@ -200,10 +239,19 @@ public final class AutomaticSwitch implements AutoCloseable {
         if (stops.isEmpty()) {
             return Optional.empty();
         }
-        List<Long> numbers =
-                stops.stream().map(stop -> stop.server.number()).sorted().toList();
-        return Optional.of("The stop command has run for the servers " + numbers
-                + (isOutage ? ". ZooKeeper may have no quorum without them" : ". ZooKeeper has a quorum without them"));
+        List<Voters.Server> tried = stops.stream().map(stop -> stop.server).toList();
+        List<Voters.Server> absent = Stream.concat(tried.stream(), zookeeper.voters().stream())
+                .distinct()
+                .filter(server -> !zookeeper.runs(server))
+                .toList();
+        return Optional.of("The stop command has run for the servers " + numbers(tried)
+                + (absent.isEmpty()
+                        ? ". No server has stopped so far"
+                        : ". The servers " + numbers(absent) + " do not respond now"));
+    }
+
+    private static List<Long> numbers(List<Voters.Server> servers) {
+        return servers.stream().map(Voters.Server::number).sorted().toList();
     }
 
     /**
@@ -218,8 +266,8 @@ public final class AutomaticSwitch implements AutoCloseable {
                     .formatted(TimeUnit.NANOSECONDS.toMillis(servingNanos - outageNanos)));
         }
         while (!hasPassed(servingNanos, RESTART_WATCH) || isAnyCommandDue()) {
-            if (closed.await(POLL_MS, TimeUnit.MILLISECONDS)) {
-                throw new InterruptedException();
+            if (cancelled.await(POLL_MS, TimeUnit.MILLISECONDS)) {
+                break;
             }
             List<Voters.Server> running = running();
             if (!running.isEmpty()) {
@@ -229,6 +277,12 @@ public final class AutomaticSwitch implements AutoCloseable {
         for (Stop stop : stops) {
             if (!stop.hasSucceeded()) {
                 progress.accept("warning: " + describe(stop));
+            }
+        }
+        for (Voters.Server observer : zookeeper.observers()) {
+            if (!zookeeper.hasStopped(observer)) {
+                progress.accept("warning: the observer " + observer + " was not seen to stop. If ZooKeeper runs there,"
+                        + " stop it");
             }
         }
         return List.of();
@@ -243,11 +297,18 @@ public final class AutomaticSwitch implements AutoCloseable {
         return stops.stream().map(stop -> stop.server).filter(zookeeper::runs).toList();
     }
 
-    /** Kills the commands that are still running, so that none stops a server that the operator restarts. */
+    /**
+     * Starts no more commands, and kills those that are still running, so that none stops a server that the operator
+     * restarts. Any thread may call this.
+     */
+    public void cancel() {
+        cancelled.countDown();
+        stops.forEach(stop -> stop.run.close());
+    }
+
     @Override
     public void close() {
-        closed.countDown();
-        stops.forEach(stop -> stop.run.close());
+        cancel();
         zookeeper.close();
     }
 }

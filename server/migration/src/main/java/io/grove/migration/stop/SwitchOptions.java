@@ -8,7 +8,6 @@ import io.grove.migration.source.Source;
 import io.grove.server.time.Ticker;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -66,10 +65,9 @@ public final class SwitchOptions {
         }
         StopCommand stopper = new StopCommand(command, progress);
         stopper.check(voters.withObservers());
-        List<Voters.Server> observers = voters.observers();
-        QuorumAccess access = observers.isEmpty() ? QuorumAccess.PLAIN : QuorumAccess.of(config);
+        QuorumAccess access = voters.observers().isEmpty() ? QuorumAccess.PLAIN : QuorumAccess.of(config);
         return new AutomaticSwitch(
-                new WatchedServers(source, observers, access),
+                new WatchedServers(source, config, voters, access),
                 stopper,
                 Objects.requireNonNullElse(timeout, DEFAULT_TIMEOUT),
                 ticker,

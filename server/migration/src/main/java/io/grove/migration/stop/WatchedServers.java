@@ -1,13 +1,15 @@
 package io.grove.migration.stop;
 
+import io.grove.migration.check.ClientPort;
 import io.grove.migration.config.Voters;
+import io.grove.migration.config.ZooCfg;
 import io.grove.migration.remote.Instruction;
 import io.grove.migration.remote.QuorumAccess;
 import io.grove.migration.remote.ServerMonitor;
 import io.grove.migration.source.Source;
 import java.io.IOException;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -16,13 +18,17 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class WatchedServers implements AutomaticSwitch.Servers, ServerMonitor.Listener {
     private final Source source;
+    private final ZooCfg config;
+    private final List<Voters.Server> voters;
     private final List<Voters.Server> observers;
     private final List<ServerMonitor> monitors;
-    private final Set<Voters.Server> running = ConcurrentHashMap.newKeySet();
+    private final Map<Voters.Server, ServerMonitor.State> observerStates = new ConcurrentHashMap<>();
 
-    WatchedServers(Source source, List<Voters.Server> observers, QuorumAccess access) {
+    WatchedServers(Source source, ZooCfg config, Voters servers, QuorumAccess access) {
         this.source = source;
-        this.observers = observers;
+        this.config = config;
+        voters = List.copyOf(servers.servers().values());
+        observers = servers.observers();
         monitors = observers.stream()
                 .map(observer -> new ServerMonitor(observer, access, this))
                 .toList();
@@ -35,27 +41,39 @@ final class WatchedServers implements AutomaticSwitch.Servers, ServerMonitor.Lis
     }
 
     @Override
-    public List<Voters.Server> runningObservers() {
-        return observers.stream().filter(running::contains).toList();
+    public List<Voters.Server> voters() {
+        return voters;
+    }
+
+    @Override
+    public List<Voters.Server> observers() {
+        return observers;
     }
 
     @Override
     public boolean hasStopped(Voters.Server server) {
-        return observers.contains(server) ? !running.contains(server) : source.hasStopped(server);
+        return observers.contains(server)
+                ? observerStates.get(server) == ServerMonitor.State.STOPPED
+                : source.hasStopped(server);
     }
 
     @Override
     public boolean runs(Voters.Server server) {
-        return observers.contains(server) ? running.contains(server) : source.runs(server);
+        return observers.contains(server)
+                ? observerStates.get(server) == ServerMonitor.State.RUNS
+                : source.runs(server);
+    }
+
+    @Override
+    public boolean isOutsideQuorum(Voters.Server server) {
+        return ClientPort.of(server, config, false)
+                .filter(ClientPort::isOutsideQuorum)
+                .isPresent();
     }
 
     @Override
     public void onState(Voters.Server server, ServerMonitor.State state) {
-        if (state == ServerMonitor.State.RUNS) {
-            running.add(server);
-        } else {
-            running.remove(server);
-        }
+        observerStates.put(server, state);
     }
 
     @Override

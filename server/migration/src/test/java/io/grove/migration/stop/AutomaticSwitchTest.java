@@ -92,7 +92,7 @@ final class AutomaticSwitchTest {
             2; DOES_NOTHING;    [[2]];           exited with code 0, and the server was not seen to stop
             3; FAILS;           [[2], [3]];      exited with code 255, and the server was not seen to stop
             3; DOES_NOTHING;    [[2], [3]];      exited with code 0, and the server was not seen to stop
-            3; HANGS;           [[2], [3]];      did not finish within --stop-timeout, and the server was not seen to stop
+            3; HANGS; [[2], [3]]; did not finish within --stop-timeout, and the server was not seen to stop
             1; FAILS;           [[2], [3], [1]]; exited with code 255, and the server was not seen to stop
             """)
     void aFailedStopEndsTheSwitch(long server, Behavior behavior, String order, String problem) throws IOException {
@@ -104,8 +104,9 @@ final class AutomaticSwitchTest {
                 .withMessage("the stop command for server %d (zk%d) %s", server, server, problem);
 
         assertThat(site.order()).isEqualTo(order);
+        String absent = server == 1 ? "[2, 3]" : "[2]";
         assertThat(site.automatic.recovery().orElseThrow())
-                .endsWith(server == 2 ? "has a quorum without them" : "may have no quorum without them");
+                .endsWith(site.alive.size() == 3 ? "No server has stopped so far" : absent + " do not respond now");
         if (behavior == Behavior.FAILS) {
             assertThat(site.nowMs - site.started.lastKey()).isLessThan(2_000);
         }
@@ -184,12 +185,91 @@ final class AutomaticSwitchTest {
         assertThat(site.outageMs()).isEqualTo(STEP_MS);
     }
 
+    @Test
+    void theAdviceNamesTheServersThatHaveReallyStopped() throws IOException {
+        Site site = new Site(3, "", Set.of());
+        site.behaviors.put(2L, Behavior.DOES_NOTHING);
+        site.runFor(Duration.ofSeconds(1), true);
+        site.stop(3);
+
+        assertThat(site.automatic.recovery())
+                .hasValue("The stop command has run for the servers [2]. The servers [3] do not respond now");
+    }
+
+    @Test
+    void noServerIsSpareWhileAnotherIsOutsideTheQuorum() throws IOException {
+        Site site = new Site(3, "", Set.of());
+        site.outsideQuorum.add(3L);
+
+        assertThatIOException().isThrownBy(site::run).withMessageEndingWith("--stopped 3");
+
+        assertThat(site.order()).isEqualTo("[]");
+    }
+
+    @Test
+    void aServerOutsideTheQuorumIsNoObstacleIfItIsSpareOrJoinsSoon() throws IOException {
+        Site site = new Site(3, "", Set.of());
+        site.outsideQuorum.addAll(Set.of(2L, 3L));
+        site.runFor(AutomaticSwitch.OBSTACLE_MAX.minusSeconds(1), true);
+        site.outsideQuorum.remove(3L);
+
+        site.run();
+
+        assertThat(site.order()).isEqualTo("[[2], [3], [1]]");
+    }
+
+    @Test
+    void theWaitForALeaderIsLimitedOnlyAfterAStop() throws IOException {
+        Site site = new Site(3, "", Set.of());
+        site.standing.unlinked();
+        site.runFor(TIMEOUT, true);
+        site.standing.linked(1, true);
+        site.runFor(Duration.ofSeconds(1), true);
+        site.standing.unlinked();
+
+        assertThatIOException().isThrownBy(site::run).withMessageContaining("no leader to follow");
+
+        assertThat(site.order()).isEqualTo("[[2]]");
+    }
+
+    @Test
+    void cancellingKillsTheCommandsAndStartsNoMore() throws IOException {
+        Site site = new Site(3, "", Set.of());
+        site.runFor(Duration.ofSeconds(1), true);
+
+        site.automatic.cancel();
+
+        assertThat(site.killed).containsExactly(2L);
+        assertThatIOException().isThrownBy(site::run).withMessage("the command was interrupted");
+        assertThat(site.order()).isEqualTo("[[2]]");
+    }
+
+    @Test
+    void onlyAnObserverThatMayStillRunIsReported() throws IOException, InterruptedException {
+        Site site = new Site(3, "server.8=zk8:1:2:observer\nserver.9=zk9:1:2:observer", Set.of());
+        site.alive.removeAll(Set.of(8L, 9L));
+        site.silent.add(9L);
+        site.run();
+        site.automatic.cancel(); // Skips the wait for restarts.
+
+        assertThat(site.automatic.finish()).isEmpty();
+
+        assertThat(site.printed)
+                .filteredOn(line -> line.startsWith("warning"))
+                .singleElement()
+                .asString()
+                .contains("observer server 9");
+    }
+
     private static final class Site implements AutomaticSwitch.Servers, AutomaticSwitch.Stopper, Ticker {
         final Voters voters;
         final Standing standing;
         final AutomaticSwitch automatic;
         final Set<Long> alive = new HashSet<>();
+        final Set<Long> silent = new HashSet<>();
+        final Set<Long> outsideQuorum = new HashSet<>();
         final Set<Long> killed = new HashSet<>();
+        final List<String> printed = new ArrayList<>();
         final Map<Long, Behavior> behaviors = new HashMap<>();
         /** The servers whose commands started at each time. */
         final TreeMap<Long, List<Long>> started = new TreeMap<>();
@@ -207,7 +287,7 @@ final class AutomaticSwitchTest {
             standing = new Standing(voters, withDirectories, Set.of());
             voters.withObservers().forEach(server -> start(server.number()));
             standing.linked(1, voters.isMajority());
-            automatic = new AutomaticSwitch(this, this, TIMEOUT, this, line -> {});
+            automatic = new AutomaticSwitch(this, this, TIMEOUT, this, printed::add);
         }
 
         void run() throws IOException {
@@ -260,7 +340,7 @@ final class AutomaticSwitchTest {
             };
         }
 
-        private void stop(long server) {
+        void stop(long server) {
             alive.remove(server);
             if (voters.servers().containsKey(server)) {
                 standing.setState(server, State.STOPPED);
@@ -282,13 +362,23 @@ final class AutomaticSwitchTest {
         }
 
         @Override
-        public List<Voters.Server> runningObservers() {
-            return voters.observers().stream().filter(this::runs).toList();
+        public List<Voters.Server> voters() {
+            return List.copyOf(voters.servers().values());
+        }
+
+        @Override
+        public List<Voters.Server> observers() {
+            return voters.observers();
+        }
+
+        @Override
+        public boolean isOutsideQuorum(Voters.Server server) {
+            return outsideQuorum.contains(server.number());
         }
 
         @Override
         public boolean hasStopped(Voters.Server server) {
-            return !runs(server);
+            return !runs(server) && !silent.contains(server.number());
         }
 
         @Override
