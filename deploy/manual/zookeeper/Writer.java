@@ -1,4 +1,5 @@
 import java.io.IOException;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
@@ -14,9 +15,10 @@ public final class Writer {
 
     private static ZooKeeper client;
 
-    public static void main(String[] arguments) {
+    public static void main(String[] arguments) throws ExecutionException, InterruptedException {
         Executors.newSingleThreadScheduledExecutor()
-                .scheduleWithFixedDelay(() -> write(arguments[0]), 0, PAUSE_MS, TimeUnit.MILLISECONDS);
+                .scheduleWithFixedDelay(() -> write(arguments[0]), 0, PAUSE_MS, TimeUnit.MILLISECONDS)
+                .get();
     }
 
     private static void write(String servers) {
