@@ -213,6 +213,8 @@ def check_move(site: Site, servers: list[subprocess.Popen[bytes]], client: Kazoo
         server.terminate()
     require(move.wait(DEADLINE_S) == 0, site.log("move"))
     require(("are unknown" in site.log("move")) == ("are unknown" in advice), site.log("move"))
+    loses_curator = "Curator" in advice and site.name != "dynamic"  # That site lists the member as an observer.
+    require(("Curator" in site.log("move")) == loses_curator, site.log("move"))
     wait_for("the client", lambda: client.connected)
     require(client.retry(client.get, "/app")[0] == b"last", "the last write is missing")
     require(client.exists("/app/held").ephemeralOwner == session == client.client_id[0], "the session was lost")

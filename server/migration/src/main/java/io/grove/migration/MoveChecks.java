@@ -76,8 +76,8 @@ final class MoveChecks implements Move.Precondition {
     /** After the switch, warns about members that may not have opened their ZooKeeper port. */
     void confirmPorts() {
         try {
-            for (String member : ClientRoutes.unconfirmedMembers(EnsembleSurvey.of(grove, true))) {
-                progress.accept("warning: " + member + " does not answer ZooKeeper's clients on this machine. If its"
+            for (String port : ClientRoutes.unconfirmedPorts(EnsembleSurvey.of(grove, true))) {
+                progress.accept("warning: from this machine, Grove does not answer on " + port + ". If the member's"
                         + " log has port_not_free_after_move, stop the program that holds the port");
             }
         } catch (GroveException e) {

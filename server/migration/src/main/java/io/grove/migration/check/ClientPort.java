@@ -41,10 +41,13 @@ public record ClientPort(InetSocketAddress address) {
         }
     }
 
-    /** Whether the server itself says that it is not part of a quorum. Silence proves nothing. */
-    public boolean isOutsideQuorum() {
+    /** Whether the server says that it is part of a quorum; empty if it does not answer. */
+    public Optional<Boolean> isInQuorum() {
         String summary = ask("srvr");
-        return summary.contains("not currently serving") || summary.contains("Mode: read-only");
+        if (summary.contains("not currently serving") || summary.contains("Mode: read-only")) {
+            return Optional.of(false);
+        }
+        return summary.contains("Mode: ") ? Optional.of(true) : Optional.empty();
     }
 
     /** Whether a member serves clients on the port. */

@@ -57,10 +57,10 @@ public final class ClientRoutes {
     }
 
     /**
-     * After the move, the members on whose plaintext ZooKeeper port no member answers, each with its address. Another
-     * program may hold the port, but a firewall may also hide it from this machine.
+     * After the move, the members' plaintext ZooKeeper ports on which no member answers. Another program may hold such
+     * a port, but a firewall may also hide it from this machine.
      */
-    public static List<String> unconfirmedMembers(EnsembleSurvey survey) {
+    public static List<String> unconfirmedPorts(EnsembleSurvey survey) {
         List<String> unconfirmed = new ArrayList<>();
         for (EnsembleSurvey.Entry entry : survey.members()) {
             String host = MemberAddress.parse(entry.address()).host();
@@ -68,7 +68,7 @@ public final class ClientRoutes {
                     .flatMap(status -> status.openPorts().stream())
                     .filter(open -> open.name().equals("zookeeper"))
                     .filter(open -> !new ClientPort(new InetSocketAddress(host, open.port())).isServedByGrove())
-                    .forEach(open -> unconfirmed.add(entry.name() + " at " + host + ":" + open.port()));
+                    .forEach(open -> unconfirmed.add("port " + open.port() + " of " + entry.name()));
         }
         return unconfirmed;
     }

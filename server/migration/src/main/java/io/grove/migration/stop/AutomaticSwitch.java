@@ -5,7 +5,9 @@ import io.grove.migration.remote.Instruction;
 import io.grove.server.time.Ticker;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -40,6 +42,7 @@ public final class AutomaticSwitch implements AutoCloseable {
     private final Ticker ticker;
     private final Consumer<String> progress;
     private final List<Stop> stops = new CopyOnWriteArrayList<>();
+    private final Map<Voters.Server, Boolean> isInQuorum = new HashMap<>();
     private final CountDownLatch cancelled = new CountDownLatch(1);
 
     /** Whether a server that ZooKeeper needs for its quorum is being stopped, or has stopped. */
@@ -63,8 +66,8 @@ public final class AutomaticSwitch implements AutoCloseable {
         /** Whether the server responds. */
         boolean runs(Voters.Server server);
 
-        /** Whether the server says that it does not serve clients. Asks the server. */
-        boolean isOutsideQuorum(Voters.Server server);
+        /** Asks the server whether it is part of the quorum; empty if it does not answer. */
+        Optional<Boolean> isInQuorum(Voters.Server server);
 
         void close();
     }
@@ -136,7 +139,8 @@ public final class AutomaticSwitch implements AutoCloseable {
         Instruction instruction = zookeeper.instruction();
         Optional<String> obstacle = obstacle(instruction);
         if (obstacle.isPresent()) {
-            if (isOutage || hasPassed(lastWithoutObstacleNanos, OBSTACLE_MAX)) {
+            boolean isUrgent = isOutage || (!stops.isEmpty() && instruction.isObstacleInOutage());
+            if (isUrgent || hasPassed(lastWithoutObstacleNanos, OBSTACLE_MAX)) {
                 throw new IOException(obstacle.get());
             }
             return;
@@ -166,10 +170,16 @@ public final class AutomaticSwitch implements AutoCloseable {
         return instruction.servers().stream()
                 .filter(server ->
                         !instruction.spare().isEmpty() && !instruction.spare().contains(server))
-                .filter(zookeeper::isOutsideQuorum)
+                .filter(this::isOutsideQuorum)
                 .findFirst()
                 .map(server -> server + " runs, but is not part of ZooKeeper's quorum. Repair it, or stop it and"
                         + " repeat the command with --stopped " + server.number());
+    }
+
+    /** The last answer counts, because a server that cannot join the quorum closes its connections at each attempt. */
+    private boolean isOutsideQuorum(Voters.Server server) {
+        zookeeper.isInQuorum(server).ifPresent(answer -> isInQuorum.put(server, answer));
+        return !isInQuorum.getOrDefault(server, true);
     }
 
     private void advanceWhileServing(Instruction instruction) throws IOException {

@@ -10,6 +10,7 @@ import io.grove.migration.source.Source;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -65,10 +66,8 @@ final class WatchedServers implements AutomaticSwitch.Servers, ServerMonitor.Lis
     }
 
     @Override
-    public boolean isOutsideQuorum(Voters.Server server) {
-        return ClientPort.of(server, config, false)
-                .filter(ClientPort::isOutsideQuorum)
-                .isPresent();
+    public Optional<Boolean> isInQuorum(Voters.Server server) {
+        return ClientPort.of(server, config, false).flatMap(ClientPort::isInQuorum);
     }
 
     @Override

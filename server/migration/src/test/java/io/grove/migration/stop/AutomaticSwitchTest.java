@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
@@ -233,6 +234,18 @@ final class AutomaticSwitchTest {
     }
 
     @Test
+    void theLossOfTheQuorumDuringTheTrialIsReportedAtOnce() throws IOException {
+        Site site = new Site(3, "", Set.of());
+        site.runFor(Duration.ofSeconds(1), true);
+        site.standing.unlinked();
+        site.stop(1);
+
+        assertThatIOException().isThrownBy(site::run).withMessageEndingWith("Start the other servers again");
+
+        assertThat(site.outageMs()).isZero();
+    }
+
+    @Test
     void cancellingKillsTheCommandsAndStartsNoMore() throws IOException {
         Site site = new Site(3, "", Set.of());
         site.runFor(Duration.ofSeconds(1), true);
@@ -372,8 +385,9 @@ final class AutomaticSwitchTest {
         }
 
         @Override
-        public boolean isOutsideQuorum(Voters.Server server) {
-            return outsideQuorum.contains(server.number());
+        public Optional<Boolean> isInQuorum(Voters.Server server) {
+            boolean isBetweenAttempts = nowMs % 1_000 == 500;
+            return isBetweenAttempts ? Optional.empty() : Optional.of(!outsideQuorum.contains(server.number()));
         }
 
         @Override
