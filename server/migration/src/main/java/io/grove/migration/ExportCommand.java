@@ -70,10 +70,19 @@ public final class ExportCommand extends SnapshotFileCommand {
             return rejected(e.reason(), String.valueOf(e.getMessage()));
         }
         export(ensemble.newest().state());
-        output().remark("The export has the newest data of " + String.join(", ", ensemble.voters())
+        caution("The export has the newest data of " + String.join(", ", ensemble.voters())
                 + ". It has all acknowledged writes, unless a member ran after its directory was copied.");
-        output().remark("Make sure that the members do not start again.");
+        caution("Make sure that the members do not start again.");
         return 0;
+    }
+
+    /** A copy does not show whether its member has stopped, so scripts get these lines too. */
+    private void caution(String text) {
+        if (output().format() == OutputFormat.TEXT) {
+            output().remark(text);
+        } else {
+            output().warning(text);
+        }
     }
 
     @Override

@@ -6,10 +6,12 @@ import io.grove.cli.DataFolders.RefusedException;
 import io.grove.machine.MachineState;
 import io.grove.ratis.StoppedMember;
 import io.grove.ratis.directory.DirectoryRejectedException;
+import io.grove.ratis.directory.MemberMemory;
 import io.grove.replication.EnsembleId;
 import io.grove.server.members.ConfigText;
 import io.grove.tree.SystemPaths;
 import io.grove.tree.Znode;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,7 +34,7 @@ record StoppedEnsemble(StoppedMember newest, List<String> voters) {
             .thenComparingLong(member -> member.state().zxid());
 
     /** Reads at least one directory. Only two states are in memory at a time. */
-    static StoppedEnsemble read(List<Path> directories) throws RefusedException {
+    static StoppedEnsemble read(List<Path> directories) throws IOException, RefusedException {
         StoppedMember newest = null;
         Set<String> members = new HashSet<>();
         Set<EnsembleId> ensembles = new HashSet<>();
@@ -48,17 +50,25 @@ record StoppedEnsemble(StoppedMember newest, List<String> voters) {
             throw new RefusedException("REFUSED", "the data directories belong to different ensembles");
         }
         MachineState state = Objects.requireNonNull(newest).state();
+        // The majority comes first, because a minority may have missed the end of the move.
+        List<String> voters = requireMajority(members, state);
         if (state.move().isRunning()) {
             throw new RefusedException(
                     "REFUSED",
                     "the move from ZooKeeper has not finished, so this data is incomplete: start ZooKeeper with its"
                             + " own data");
         }
-        return new StoppedEnsemble(newest, requireMajority(members, state));
+        if (!state.move().isFinished()
+                && state.tree().znodeCount() == SystemPaths.all().size()) {
+            throw new RefusedException(
+                    "REFUSED",
+                    "these members have no znodes, and no move has reached them: start ZooKeeper with its own data");
+        }
+        return new StoppedEnsemble(newest, voters);
     }
 
     /** Rejects a directory that may lack writes which its member has acknowledged. */
-    private static StoppedMember readIntact(Path directory) throws RefusedException {
+    private static StoppedMember readIntact(Path directory) throws IOException, RefusedException {
         StoppedMember member;
         try {
             member = StoppedMember.read(directory);
@@ -67,6 +77,10 @@ record StoppedEnsemble(StoppedMember newest, List<String> voters) {
         }
         List<String> faults = new ArrayList<>(member.remarks());
         member.damage().ifPresent(faults::add);
+        // Without these files, a log whose end was not copied looks complete.
+        if (member.member().isEmpty() || MemberMemory.read(directory).term() < 0) {
+            faults.add("grove.member or grove.memory is missing or damaged");
+        }
         if (!faults.isEmpty()) {
             throw new RefusedException(
                     "DAMAGED", directory + ": " + String.join("; ", faults) + ". Copy it again, or leave it out");

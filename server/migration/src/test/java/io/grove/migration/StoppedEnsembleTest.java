@@ -112,16 +112,49 @@ final class StoppedEnsembleTest {
 
     @Test
     void aDirectoryThatLacksCommittedEntriesIsRejected() throws IOException {
-        Path copy = directory.resolve("copy");
-        try (Stream<Path> files = Files.walk(lagging)) {
-            for (Path file : files.toList()) {
-                Files.copy(file, copy.resolve(lagging.relativize(file)));
-            }
-        }
+        Path copy = copyOf(lagging);
         // This record of the committed entries makes the lagging log look like a truncated copy of a current one.
         Files.copy(current.resolve("grove.memory"), copy.resolve("grove.memory"), REPLACE_EXISTING);
 
         assertRejected("this member had committed entries up to", copy, current);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"grove.member", "grove.memory"})
+    void anIncompleteCopyIsRejected(String missing) throws IOException {
+        Path copy = copyOf(current);
+        Files.delete(copy.resolve(missing));
+
+        assertRejected("is missing or damaged", copy, lagging, alsoCurrent);
+    }
+
+    private Path copyOf(Path member) throws IOException {
+        Path copy = directory.resolve("copy");
+        try (Stream<Path> files = Files.walk(member)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, copy.resolve(member.relativize(file)));
+            }
+        }
+        return copy;
+    }
+
+    @Test
+    void membersThatHaveNeverHadDataAreRejected() throws Exception {
+        Path unused;
+        try (TestEnsemble grove = TestEnsemble.start(directory.resolve("other"), 1)) {
+            grove.awaitConfig();
+            unused = grove.directory("m1");
+        }
+
+        assertRejected("no move has reached them", unused);
+    }
+
+    @Test
+    void scriptsLearnWhatTheExportReliesOn() {
+        assertThat(run(output, "export", current, lagging, "--zookeeper=" + exported(), "--json"))
+                .isZero();
+
+        assertThat(output.toString()).contains("\"warning\"", "unless a member ran");
     }
 
     @Test

@@ -256,8 +256,9 @@ public final class AutomaticSwitch implements AutoCloseable {
                 .toList();
         return Optional.of("The stop command has run for the servers " + numbers(tried)
                 + (absent.isEmpty()
-                        ? ". No server has stopped so far"
-                        : ". The servers " + numbers(absent) + " do not respond now"));
+                        ? ". All servers responded a moment ago"
+                        : ". The servers " + numbers(absent)
+                                + " do not respond now, and others may still be stopping"));
     }
 
     private static List<Long> numbers(List<Voters.Server> servers) {

@@ -25,6 +25,11 @@ public record Remarks(List<String> lines) {
                     + " give every member super.digest=root:HASH, where HASH is from 'printf root:PASSWORD |"
                     + " openssl sha1 -binary | base64', and run them with GROVE_AUTH=digest:root:PASSWORD";
 
+    /** ZooKeeper's default for {@code jute.maxbuffer}. */
+    private static final int BUFFER_BYTES = 0xfffff;
+    /** Room for the path, ACL and Stat in a request or response with a znode's data. */
+    private static final int OVERHEAD_BYTES = 1 << 16;
+
     private static final String SASL = "sasl";
     private static final Set<String> OWN_SCHEMES = Set.of(Identity.USER, Identity.JWT);
 
@@ -109,7 +114,9 @@ public record Remarks(List<String> lines) {
         boolean hasTtl = false;
         long withOwnSchemes = 0;
         long withHighNumbers = 0;
+        int largestBytes = 0;
         for (TreeWalk walk = state.tree().walk(ZnodePath.ROOT); walk.advance(); ) {
+            largestBytes = Math.max(largestBytes, walk.znode().dataLength());
             hasTtl |= walk.znode().kind() == NodeKind.TTL;
             withHighNumbers += Math.max(walk.znode().version(), walk.znode().createCount()) > Integer.MAX_VALUE ? 1 : 0;
             withOwnSchemes += walk.znode().acl().entries().stream()
@@ -122,6 +129,10 @@ public record Remarks(List<String> lines) {
         if (hasTtl) {
             lines.add("There are TTL znodes, which ZooKeeper deletes immediately unless it has"
                     + " zookeeper.extendedTypesEnabled=true");
+        }
+        if (largestBytes > BUFFER_BYTES) {
+            lines.add("A znode is too large for ZooKeeper's default settings, so servers and clients need"
+                    + " -Djute.maxbuffer=" + (largestBytes + OVERHEAD_BYTES));
         }
         if (withOwnSchemes > 0) {
             lines.add("Znodes whose ACLs name user: or jwt: identities, which ZooKeeper cannot authenticate: "

@@ -107,7 +107,7 @@ final class AutomaticSwitchTest {
         assertThat(site.order()).isEqualTo(order);
         String absent = server == 1 ? "[2, 3]" : "[2]";
         assertThat(site.automatic.recovery().orElseThrow())
-                .endsWith(site.alive.size() == 3 ? "No server has stopped so far" : absent + " do not respond now");
+                .contains(site.alive.size() == 3 ? "All servers responded" : absent + " do not respond now");
         if (behavior == Behavior.FAILS) {
             assertThat(site.nowMs - site.started.lastKey()).isLessThan(2_000);
         }
@@ -193,8 +193,8 @@ final class AutomaticSwitchTest {
         site.runFor(Duration.ofSeconds(1), true);
         site.stop(3);
 
-        assertThat(site.automatic.recovery())
-                .hasValue("The stop command has run for the servers [2]. The servers [3] do not respond now");
+        assertThat(site.automatic.recovery().orElseThrow())
+                .startsWith("The stop command has run for the servers [2]. The servers [3] do not respond now");
     }
 
     @Test

@@ -56,6 +56,18 @@ final class ImportedStateTest {
                                 + " zookeeper.request.bytes.max=11MiB, and GROVE_HEAP=528m or more");
     }
 
+    @Test
+    void anExportNamesTheBufferSizeOnlyIfZooKeepersDefaultIsTooSmall() throws IOException {
+        load("/fits", 1_000_000, ForeignTree.OPEN);
+        assertThat(Remarks.about(ImportedState.of(tree, NOW_MS)).lines()).isEmpty();
+
+        load("/large", 3_000_000, ForeignTree.OPEN);
+        assertThat(Remarks.about(ImportedState.of(tree, NOW_MS)).lines())
+                .singleElement()
+                .asString()
+                .endsWith("-Djute.maxbuffer=3065536");
+    }
+
     private void load(String path, int bytes, List<ACL> acl) throws IOException {
         tree.load(path, new ForeignZnode(new byte[bytes], acl, new StatPersisted(1, 1, 0, 0, 0, 0, 0, 0, 1)));
     }
