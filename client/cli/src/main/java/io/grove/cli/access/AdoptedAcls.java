@@ -24,6 +24,8 @@ import java.util.stream.Collectors;
  */
 record AdoptedAcls(Tenant tenant, Collection<Identity> owners, AclSample sample) {
     private static final int IDENTITIES_MAX = 5;
+    /** Each of these znodes costs a round trip. */
+    private static final int UNREADABLE_MAX = 20;
 
     /**
      * What the ACLs give to an identity but not to the owners.
@@ -46,6 +48,7 @@ record AdoptedAcls(Tenant tenant, Collection<Identity> owners, AclSample sample)
         }
         List<Identity> asOwners = owners.isEmpty() ? List.of(Identity.ANYONE) : List.copyOf(owners);
         sample.unreadable().stream()
+                .limit(UNREADABLE_MAX)
                 .filter(path -> !await(admin.checkPermission(Permission.READ, path, asOwners))
                         .isAllowed())
                 .findFirst()
@@ -54,6 +57,10 @@ record AdoptedAcls(Tenant tenant, Collection<Identity> owners, AclSample sample)
                         + " IDENTITY, and run: grove role bind " + tenant.ownerRole() + " IDENTITY"));
         if (sample.isTruncated()) {
             output.remark("checked the ACLs of only " + sample.size() + " znodes in " + tenant.root());
+        }
+        if (!sample.unreadable().isEmpty()) {
+            output.remark("did not check all ACLs, because you cannot read "
+                    + sample.unreadable().get(0));
         }
     }
 

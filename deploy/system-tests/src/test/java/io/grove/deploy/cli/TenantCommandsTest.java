@@ -133,7 +133,8 @@ class TenantCommandsTest {
         assertThat(adopt("masked", other + ":rwcda,world:anyone:r", "user:masked"))
                 .contains("grove role bind masked.owner digest:other:HASH", "grove whoami");
         assertThat(adopt("unread", other + ":rwcda", "user:unread"))
-                .contains("the ACL of /unread/config", "grove role bind unread.owner IDENTITY", "grove whoami");
+                .contains("the ACL of /unread/config", "grove role bind unread.owner IDENTITY", "grove whoami")
+                .contains("you cannot read /unread/config");
     }
 
     @Test
@@ -156,7 +157,7 @@ class TenantCommandsTest {
                         adopt("private", own + ":rwcda", own),
                         adopt("readable", own + ":rwcda,world:anyone:r", own),
                         root.run("tenant", "add", "new", "--owner", "user:new").err()))
-                .noneMatch(err -> err.contains("ACL"));
+                .noneMatch(err -> err.contains("the ACL"));
     }
 
     @Test
