@@ -102,6 +102,8 @@ class ProxiesIT {
             polls.forEach(poll -> assertThat(body(poll)).contains("\"events\":[]"));
             grpcPolls.forEach(poll -> assertThat(poll).succeedsWithin(LONG));
 
+            // HAProxy's old worker would wait for an idle HTTP/2 connection until its client timeout.
+            channels.forEach(ManagedChannel::shutdownNow);
             reload(nginx, "HUP");
             reload(haproxy, "USR2");
             writeLargeValues();
