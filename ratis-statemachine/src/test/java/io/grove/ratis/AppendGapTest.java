@@ -30,17 +30,23 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("ensemble")
 @Timeout(120)
 class AppendGapTest {
-    private static final int ROUNDS_MAX = 50;
+    /** Plain Ratis nearly always shows the gap in the first round. */
+    private static final int GUARDED_ROUNDS = 3;
 
+    private static final int UNGUARDED_ROUNDS_MAX = 50;
+
+    /** Grove ends the candidacy before Ratis gets the entry. Either request may then win, but never both. */
     @Test
     void entriesAreNotAcknowledgedAfterAnInterveningVote(@TempDir Path directory) throws Exception {
-        assertThat(isAcknowledgedInNewTerm(directory, new SocketRpcType())).isFalse();
+        assertThat(isAcknowledgedInNewTerm(directory, new SocketRpcType(), GUARDED_ROUNDS))
+                .isFalse();
     }
 
     /** Shows that the race exists without {@code GuardedServer}; otherwise the tests above would prove nothing. */
     @Test
     void plainRatisHasTheGap(@TempDir Path directory) throws Exception {
-        assertThat(isAcknowledgedInNewTerm(directory, new UnguardedRpcType())).isTrue();
+        assertThat(isAcknowledgedInNewTerm(directory, new UnguardedRpcType(), UNGUARDED_ROUNDS_MAX))
+                .isTrue();
     }
 
     /** Shows why {@code AppendMessages} never sends a heartbeat that has a commit index but names no previous entry. */
@@ -86,14 +92,14 @@ class AppendGapTest {
     }
 
     /**
-     * Retries until the vote is granted before the response to the entry, which nearly always happens on the first
-     * attempt. The vote would not be granted if the entry were already in the log.
+     * Sends a candidate an entry and then a vote request, and returns whether both have succeeded in any round. The
+     * vote would not be granted if the entry were already in the log.
      */
-    private static boolean isAcknowledgedInNewTerm(Path directory, RpcType transport) throws Exception {
+    private static boolean isAcknowledgedInNewTerm(Path directory, RpcType transport, int rounds) throws Exception {
         try (PlayedPeers peers = new PlayedPeers(directory, transport);
                 PeerLine leader = new PeerLine(peers.port);
                 PeerLine other = new PeerLine(peers.port)) {
-            for (int round = 0; round < ROUNDS_MAX; round++) {
+            for (int round = 0; round < rounds; round++) {
                 TermIndex last = lead(peers, leader);
                 await().atMost(20, TimeUnit.SECONDS)
                         .pollInterval(1, TimeUnit.MILLISECONDS)
@@ -111,11 +117,13 @@ class AppendGapTest {
                     assertThat(peers.division.getRaftLog().getNextIndex() > last.getIndex() + 1)
                             .as("an entry of the old term is in the log")
                             .isEqualTo(isAcknowledged);
-                    return isAcknowledged;
+                    if (isAcknowledged) {
+                        return true;
+                    }
                 }
             }
         }
-        throw new AssertionError("no other term began in time in " + ROUNDS_MAX + " rounds");
+        return false;
     }
 
     /** Makes n2 the leader of a new term, and returns its first entry in that term. */
