@@ -120,7 +120,7 @@ final class StarterMistakes {
     /** Returns what is wrong with the outcome of a case. */
     private static Optional<String> check(Case one) throws InterruptedException {
         String error;
-        try (ConfigurableApplicationContext application = start(one)) {
+        try (ConfigurableApplicationContext application = startInTurn(one)) {
             FutureTask<String> call = new FutureTask<>(() -> errorOfCall(one, application));
             new Thread(call).start();
             error = call.get(PROMPT.toSeconds(), TimeUnit.SECONDS);
@@ -144,6 +144,19 @@ final class StarterMistakes {
         return failure instanceof BeansException && failure.getCause() != null
                 ? reportedFailure(failure.getCause())
                 : failure;
+    }
+
+    /**
+     * Applications start one at a time, or their startups would leave no CPU for the calls, which have time limits.
+     * Those with an election take no turn, because they spend their startup waiting for its answer.
+     */
+    private static ConfigurableApplicationContext startInTurn(Case one) {
+        if (one.call().equals("leader")) {
+            return start(one);
+        }
+        synchronized (StarterMistakes.class) {
+            return start(one);
+        }
     }
 
     private static ConfigurableApplicationContext start(Case one) {
