@@ -233,7 +233,12 @@ class HttpPortsTest {
                 status = new String(upload.getInputStream().readNBytes(12), ISO_8859_1);
             } while (status.endsWith("100"));
 
-            assertThat(Port.CLIENT.send(large)).startsWith("HTTP/1.1 429 ").contains("~retry-after: 1~", "OVERLOADED");
+            // A later upload might be invited, because the member disconnects stalled uploads to make room.
+            Socket rejected = uploads.get(uploads.size() - 1);
+            rejected.shutdownOutput();
+            assertThat(status + new String(rejected.getInputStream().readAllBytes(), ISO_8859_1))
+                    .startsWith("HTTP/1.1 429 ")
+                    .contains("\r\nretry-after: 1\r\n", "OVERLOADED");
             assertThat(Port.CLIENT.status(Port.CLIENT.request(HOST))).isEqualTo(200);
         } finally {
             for (Socket upload : uploads) {
