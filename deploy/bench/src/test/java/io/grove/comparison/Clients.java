@@ -106,7 +106,13 @@ final class Clients {
         return loop.measure(Duration.ZERO, time, Map::of, progress -> {});
     }
 
-    private static String key(int client) {
+    /** The clients, for a load that is not a {@link ComparedWorkload}. */
+    List<LoadClient> all() {
+        return List.copyOf(clients);
+    }
+
+    /** The key that only the client with this index uses. */
+    static String key(int client) {
         return "/c" + client;
     }
 }

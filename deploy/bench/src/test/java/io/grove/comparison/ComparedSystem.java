@@ -37,6 +37,11 @@ interface ComparedSystem extends AutoCloseable {
     /** The process of a member, whether it is running or has exited. */
     ChildProcess process(String member);
 
+    /** Stops a member as a service manager would, and waits until it has exited. */
+    default void stop(String member) throws Exception {
+        process(member).stop();
+    }
+
     /** Restarts a member that has exited. */
     void restart(String member) throws Exception;
 
@@ -87,6 +92,11 @@ interface ComparedSystem extends AutoCloseable {
                         member -> ProcessHandle.of(process(member).pid())
                                 .flatMap(process -> process.info().totalCpuDuration())
                                 .orElseThrow()));
+    }
+
+    /** CPU time that the processes of all members have used together. */
+    default Duration totalCpu() {
+        return cpu().values().stream().reduce(Duration.ZERO, Duration::plus);
     }
 
     @Override

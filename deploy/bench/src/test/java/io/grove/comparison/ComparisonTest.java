@@ -23,10 +23,13 @@ class ComparisonTest {
 
     @Test
     void stealTimeIsAShareOfTotalCpuTime() {
-        StolenTime before = StolenTime.parse("cpu  100 0 50 800 0 0 0 50 7 7");
+        ProcessorTime before = ProcessorTime.parse("cpu  100 0 50 800 0 0 0 50 7 7");
 
-        assertThat(StolenTime.parse("cpu  150 0 60 820 0 0 0 70 9 9").since(before))
-                .isEqualTo("CPU steal time: 20 %.");
+        ProcessorTime between =
+                ProcessorTime.parse("cpu  150 0 60 815 5 0 0 70 9 9").since(before);
+
+        assertThat(between.idle()).isEqualTo(20);
+        assertThat(between.describeStealTime()).isEqualTo("CPU steal time: 20 %.");
     }
 
     @Test
@@ -99,11 +102,23 @@ class ComparisonTest {
     @Test
     void onlyPausesAreReadFromTheLogOfACollector() {
         assertThat(Pauses.parse("""
-                [1.0s][info][gc,phases] GC(1)   Evacuate Collection Set: 9.6ms
-                [1.0s][info][gc       ] GC(1) Pause Young (Normal) 30M->18M(40M) 13.540ms
-                [2.0s][info][gc       ] GC(2) Concurrent Mark Cycle 80.100ms
-                [3.0s][info][gc,phases] GC(3) Y: Pause Mark Start (Major) 0,012ms
-                """)).containsExactly(13.54, 0.012);
+                [1000ms] GC(1)   Evacuate Collection Set: 9.6ms
+                [1001ms] GC(1) Pause Young (Normal) 30M->18M(40M) 13.540ms
+                [2000ms] GC(2) Concurrent Mark Cycle 80.100ms
+                [3000ms] GC(3) Y: Pause Mark Start (Major) 0,012ms
+                """)).containsExactly(new Interval(1_001, 13.54), new Interval(3_000, 0.012));
+    }
+
+    @Test
+    void slowRequestIsAttributedToTheMostSpecificCauseThatCoincidesWithIt() {
+        Map<StallCause, List<Interval>> observed = Map.of(
+                StallCause.COMPILER, List.of(new Interval(1_100, 100)),
+                StallCause.MEMBER_PAUSE, List.of(new Interval(500, 5), new Interval(1_030, 10)));
+
+        assertThat(StallCause.of(new Interval(1_035, 20), observed)).isEqualTo(StallCause.MEMBER_PAUSE);
+        assertThat(StallCause.of(new Interval(1_019, 20), observed)).isEqualTo(StallCause.COMPILER);
+        assertThat(StallCause.of(new Interval(1_110, 20), observed)).isEqualTo(StallCause.COMPILER);
+        assertThat(StallCause.of(new Interval(1_121, 20), observed)).isEqualTo(StallCause.UNKNOWN);
     }
 
     @Test
@@ -137,7 +152,7 @@ class ComparisonTest {
 
     @Test
     void aSnapshotIsSeenWhileItGrows(@TempDir Path directory) throws IOException {
-        SnapshotFiles snapshots = new SnapshotFiles(List.of(directory));
+        GrowingFiles snapshots = new GrowingFiles(List.of(directory), SnapshotFiles.NAME);
         assertThat(snapshots.haveGrown()).isFalse();
 
         Path snapshot = Files.createDirectories(directory.resolve("sm")).resolve("snapshot.1_5.tmp");

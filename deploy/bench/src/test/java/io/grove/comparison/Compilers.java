@@ -42,6 +42,13 @@ record Compilers(Map<Path, Long> nanos) {
         return new Compilers(nanos);
     }
 
+    /** Reads the times of the same threads again, which is much cheaper than searching for compiler threads. */
+    Compilers updated() {
+        Map<Path, Long> now = new HashMap<>();
+        nanos.keySet().forEach(thread -> add(thread, now));
+        return new Compilers(now);
+    }
+
     private static void add(Path thread, Map<Path, Long> nanos) {
         try {
             if (Files.readString(thread.resolve("comm")).contains("CompilerThre")) {

@@ -79,14 +79,10 @@ record FixedRates(List<Schedule> schedules, Rounds rounds, Optional<Path> plot) 
             List<Supplier<CompletableFuture<?>>> writes = clients.operations(1);
             new OpenLoop().run(new Schedule(schedule.rate(), rounds.warmup()), writes);
             int earlierPauses = Pauses.count(pauses);
-            Duration before = cpu(system);
+            Duration before = system.totalCpu();
             OpenLoop.Outcome outcome = new OpenLoop().run(schedule, writes);
-            return new RateSample(outcome, cpu(system).minus(before), Pauses.count(pauses) - earlierPauses);
+            return new RateSample(outcome, system.totalCpu().minus(before), Pauses.count(pauses) - earlierPauses);
         });
-    }
-
-    private static Duration cpu(ComparedSystem system) {
-        return system.cpu().values().stream().reduce(Duration.ZERO, Duration::plus);
     }
 
     /**

@@ -115,6 +115,12 @@ class GroveSystem implements ComparedSystem {
     }
 
     @Override
+    public void stop(String member) throws Exception {
+        process(member).stop();
+        kill(member);
+    }
+
+    @Override
     public void restart(String member) throws Exception {
         ensemble.start(member);
     }

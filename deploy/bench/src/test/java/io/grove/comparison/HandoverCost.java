@@ -111,18 +111,14 @@ final class HandoverCost implements Callable<Integer> {
     }
 
     private static Cost sample(GroveSystem system, Contenders queue, Duration length) throws Exception {
-        Duration cpuBefore = cpu(system);
+        Duration cpuBefore = system.totalCpu();
         List<Double> latencies = new ArrayList<>();
         Deadline end = Deadline.after(length);
         do {
             latencies.add(queue.handOver() / 1e3);
         } while (!end.isOver());
-        double cpuMicros = cpu(system).minus(cpuBefore).toNanos() / 1e3;
+        double cpuMicros = system.totalCpu().minus(cpuBefore).toNanos() / 1e3;
         return new Cost(Spread.of(latencies.stream()).median(), cpuMicros / latencies.size());
-    }
-
-    private static Duration cpu(GroveSystem system) throws Exception {
-        return system.cpu().values().stream().reduce(Duration.ZERO, Duration::plus);
     }
 
     /** Runs a call for each number, a limited number at a time. */

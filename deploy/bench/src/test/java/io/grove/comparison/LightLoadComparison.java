@@ -1,26 +1,19 @@
 package io.grove.comparison;
 
 import io.grove.ensemble.Deadline;
-import io.grove.ensemble.Launcher;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /**
- * Measures newly started ensembles under one sequential writer, and then without load. ZooKeeper's Java client writes
- * to all systems. Only one ensemble runs at a time, and each round reverses their order.
+ * Measures newly started ensembles under one sequential writer, and then without load. The systems are those of
+ * {@link NewEnsembles}.
  */
 @Command(name = "compare --light")
 final class LightLoadComparison implements Callable<Integer> {
@@ -36,16 +29,11 @@ final class LightLoadComparison implements Callable<Integer> {
     @Mixin
     private final RunOptions options = new RunOptions();
 
-    @Option(names = "--old")
-    private @Nullable Path oldLauncher;
+    @Mixin
+    private final NewEnsembles systems = new NewEnsembles();
 
     /** The results of one ensemble; {@code idleMs} is the CPU time per member and second. */
     private record Run(Figures cold, Figures warm, double idleMs) {}
-
-    /** Creates a system that keeps its data in a directory. */
-    private interface SystemFactory {
-        ComparedSystem create(Path directory) throws Exception;
-    }
 
     /** Measures, prints the table, and writes it into the page. */
     public static void main(String[] arguments) {
@@ -57,13 +45,17 @@ final class LightLoadComparison implements Callable<Integer> {
         if (options.first().compareTo(endOfColdWindow()) < 0) {
             throw new IllegalArgumentException("--first must be at least " + Rounds.seconds(endOfColdWindow()));
         }
-        if (oldLauncher != null) {
+        if (systems.hasOldBuild()) {
             options.printOnly();
         }
         options.requireSection(SECTION);
         try (Ensembles ensembles = new Ensembles()) {
             warmUpClient(ensembles);
-            options.publish(SECTION, () -> markdown(measureInBothOrders(ensembles)), ensembles);
+            options.publish(
+                    SECTION,
+                    () -> markdown(systems.measureInBothOrders(
+                            options.launcher(), ensembles, rounds().count(), this::measure)),
+                    ensembles);
         }
         return 0;
     }
@@ -76,51 +68,11 @@ final class LightLoadComparison implements Callable<Integer> {
         return rounds().warmup().plus(rounds().length());
     }
 
-    private Map<String, SystemFactory> systems() {
-        Map<String, SystemFactory> systems = new LinkedHashMap<>();
-        systems.put(
-                GroveSystem.NAME, directory -> ComparedSystem.named("grove-zookeeper", directory, options.launcher()));
-        if (oldLauncher != null) {
-            Launcher old = new Launcher(oldLauncher);
-            systems.put(OldGrove.OLD_NAME, directory -> ComparedSystem.named("grove-zookeeper", directory, old));
-        }
-        systems.put("ZooKeeper", this::zooKeeper);
-        return systems;
-    }
-
-    private ComparedSystem zooKeeper(Path directory) throws Exception {
-        return ComparedSystem.named("zookeeper", directory, options.launcher());
-    }
-
     /** Otherwise the first system would share the processors with the client's JIT compiler. */
     private void warmUpClient(Ensembles ensembles) throws Exception {
-        ComparedSystem system = start(this::zooKeeper, ensembles);
+        ComparedSystem system = NewEnsembles.start("zookeeper", options.launcher(), ensembles);
         Clients.loaded(system, ComparedWorkload.SET_1X1, loop -> Clients.pass(loop, USUAL.length()));
         ensembles.close();
-    }
-
-    private static ComparedSystem start(SystemFactory factory, Ensembles ensembles) throws Exception {
-        ComparedSystem system = factory.create(Files.createTempDirectory("grove-light"));
-        ensembles.start(system);
-        return system;
-    }
-
-    private Map<String, List<Run>> measureInBothOrders(Ensembles ensembles) throws Exception {
-        List<Map.Entry<String, SystemFactory>> order = new ArrayList<>(systems().entrySet());
-        Map<String, List<Run>> runs = new LinkedHashMap<>();
-        for (int pass = 0; pass < rounds().count(); pass++) {
-            for (Map.Entry<String, SystemFactory> system : order) {
-                Run run = measure(start(system.getValue(), ensembles));
-                if (ensembles.lostAuditRecords() > 0) {
-                    throw new IllegalStateException(system.getKey() + " has saved work by losing audit records");
-                }
-                ensembles.close();
-                Ensembles.report(system.getKey() + ": " + run);
-                runs.computeIfAbsent(system.getKey(), name -> new ArrayList<>()).add(run);
-            }
-            Collections.reverse(order);
-        }
-        return runs;
     }
 
     private Run measure(ComparedSystem system) throws Exception {
@@ -137,18 +89,16 @@ final class LightLoadComparison implements Callable<Integer> {
             throw new IllegalStateException(system.name() + " has failed writes: " + windows);
         }
         Deadline.after(SETTLING).pause(SETTLING);
-        Duration before = totalCpu(system);
+        Duration before = system.totalCpu();
         Deadline.after(IDLE).pause(IDLE);
-        double idleMs = (double) totalCpu(system).minus(before).toMillis() / IDLE.toSeconds();
+        double idleMs = (double) system.totalCpu().minus(before).toMillis() / IDLE.toSeconds();
         system.requireLeader(leader);
-        return new Run(
+        Run run = new Run(
                 windows.get(0),
                 windows.get(1),
                 idleMs / ComparedSystem.members().size());
-    }
-
-    private static Duration totalCpu(ComparedSystem system) {
-        return system.cpu().values().stream().reduce(Duration.ZERO, Duration::plus);
+        Ensembles.report(run.toString());
+        return run;
     }
 
     private String markdown(Map<String, List<Run>> runs) {

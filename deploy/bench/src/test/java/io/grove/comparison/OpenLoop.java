@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.HdrHistogram.ConcurrentHistogram;
@@ -54,6 +55,13 @@ final class OpenLoop {
 
     /** Sends from this thread, round-robin over the clients, and waits for all responses. */
     Outcome run(Schedule schedule, List<Supplier<CompletableFuture<?>>> clients) throws TimeoutException {
+        return run(schedule, clients, latency -> {});
+    }
+
+    /** Also passes each successful request's latency to a listener, in nanoseconds, as soon as the response arrives. */
+    Outcome run(Schedule schedule, List<Supplier<CompletableFuture<?>>> clients, LongConsumer listener)
+            throws TimeoutException {
+        LongUnaryOperator dueNanos = schedule.dueNanos();
         Histogram latencies = new ConcurrentHistogram(TimeUnit.HOURS.toNanos(1), 3);
         LongAdder failures = new LongAdder();
         List<AtomicInteger> outstanding =
@@ -61,7 +69,7 @@ final class OpenLoop {
         long begun = clock.nanos();
         long sent = 0;
         while (sent < schedule.requests()) {
-            long due = begun + schedule.dueNanos(sent);
+            long due = begun + dueNanos.applyAsLong(sent);
             int client = (int) (sent % clients.size());
             AtomicInteger open = outstanding.get(client);
             awaitTime(due);
@@ -71,7 +79,9 @@ final class OpenLoop {
             open.incrementAndGet();
             var unused = clients.get(client).get().whenComplete((response, failure) -> {
                 if (failure == null) {
-                    latencies.recordValue(clock.nanos() - due);
+                    long latency = clock.nanos() - due;
+                    latencies.recordValue(latency);
+                    listener.accept(latency);
                 } else {
                     failures.increment();
                 }
@@ -79,7 +89,7 @@ final class OpenLoop {
             });
             sent++;
         }
-        awaitTime(begun + schedule.dueNanos(sent));
+        awaitTime(begun + dueNanos.applyAsLong(sent));
         double rate = latencies.getTotalCount() * 1e9 / Math.max(1, clock.nanos() - begun);
         long limit = clock.nanos() + Ensembles.TIMEOUT.toNanos();
         if (!outstanding.stream().allMatch(open -> awaitAtMost(open, 0, limit))) {

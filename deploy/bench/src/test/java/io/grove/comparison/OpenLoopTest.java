@@ -83,9 +83,22 @@ class OpenLoopTest {
         Schedule schedule = new Schedule(3, Duration.ofMillis(1_500));
 
         assertThat(schedule.requests()).isEqualTo(5);
-        assertThat(schedule.dueNanos(1)).isEqualTo(333_333_333);
-        assertThat(schedule.dueNanos(3_000_000)).isEqualTo(1_000_000_000 * MS);
+        assertThat(schedule.dueNanos().applyAsLong(1)).isEqualTo(333_333_333);
+        assertThat(schedule.dueNanos().applyAsLong(3_000_000)).isEqualTo(1_000_000_000 * MS);
         assertThatThrownBy(() -> new Schedule(0, Duration.ZERO)).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
+    void poissonArrivalsQueueAtAServerThatKeepsUpWithEvenOnes() throws TimeoutException {
+        Server server = thousandASecond();
+        Schedule schedule = new Schedule(500, Duration.ofSeconds(100), Schedule.Arrivals.POISSON);
+
+        OpenLoop.Outcome outcome = new OpenLoop(server, server::pass).run(schedule, List.of(server::request));
+
+        assertThat(outcome.isSustained()).isTrue();
+        assertThat(outcome.latencies().getTotalCount()).isEqualTo(50_000);
+        // In an M/D/1 queue at half of its capacity, the mean wait is half of the service time.
+        assertThat(outcome.latencies().getMean() / MS).isBetween(1.45, 1.55);
     }
 
     @Test

@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 /** The GC pauses of a JVM-based member, read from a GC log that is enabled at run time. */
 record Pauses(Path log) {
     /** The line with which a collector ends a pause. ZGC names the generation in it. */
-    private static final Pattern PAUSE = Pattern.compile("GC\\(\\d+\\) (?:\\w: )?Pause .* (\\d+)[.,](\\d+)ms\\n");
+    private static final Pattern PAUSE =
+            Pattern.compile("\\[(\\d+)ms] GC\\(\\d+\\) (?:\\w: )?Pause .* (\\d+)[.,](\\d+)ms\\n");
 
     /** The first call for a member enables its GC log. */
     static Pauses of(ComparedSystem system, String member) throws Exception {
@@ -24,6 +25,7 @@ record Pauses(Path log) {
                     "VM.log",
                     "output=\"" + log + "\"",
                     "output_options=filecount=0",
+                    "decorators=timemillis",
                     "what=gc,gc+phases");
             if (!Files.exists(log)) {
                 throw new IllegalStateException(system.name() + " " + member + " logs no pauses: " + output);
@@ -54,13 +56,19 @@ record Pauses(Path log) {
 
     /** The length of each pause so far, in their order. */
     List<Double> allMs() throws IOException {
+        return all().stream().map(Interval::lengthMs).toList();
+    }
+
+    /** The pauses so far, in their order. */
+    List<Interval> all() throws IOException {
         return parse(Files.readString(log));
     }
 
-    static List<Double> parse(String log) {
+    static List<Interval> parse(String log) {
         return PAUSE.matcher(log)
                 .results()
-                .map(pause -> Double.valueOf(pause.group(1) + "." + pause.group(2)))
+                .map(pause -> new Interval(
+                        Long.parseLong(pause.group(1)), Double.parseDouble(pause.group(2) + "." + pause.group(3))))
                 .toList();
     }
 }

@@ -104,7 +104,7 @@ final class RunOptions {
 
     /** Publishes a measurement that starts its own systems. */
     void publish(String section, Callable<String> measurement, Ensembles ensembles) throws Exception {
-        StolenTime before = StolenTime.now();
+        ProcessorTime before = ProcessorTime.now();
         long lostBefore = ensembles.lostAuditRecords();
         String result = measurement.call();
         long lost = ensembles.lostAuditRecords() - lostBefore;
@@ -114,7 +114,7 @@ final class RunOptions {
                         Runtime.getRuntime().availableProcessors(),
                         System.getProperty("os.name"),
                         System.getProperty("java.version"),
-                        StolenTime.now().since(before),
+                        ProcessorTime.now().since(before).describeStealTime(),
                         lost == 0 ? "" : " Grove's audit lost %,d records.".formatted(lost),
                         variables());
         System.out.println("## " + section + "\n\n" + text);

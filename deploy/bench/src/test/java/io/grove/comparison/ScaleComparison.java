@@ -74,7 +74,7 @@ final class ScaleComparison implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         Path directory = Files.createTempDirectory("grove-scale");
-        StolenTime before = StolenTime.now();
+        ProcessorTime before = ProcessorTime.now();
         for (String name : systems) {
             try (ComparedSystem system = ensembleOf(name, directory.resolve(name))) {
                 start(system);
@@ -89,7 +89,8 @@ final class ScaleComparison implements Callable<Integer> {
                 measureStart(system);
             }
         }
-        String result = terms() + "\n" + StolenTime.now().since(before) + "\n\n" + table.markdown();
+        String result =
+                terms() + "\n" + ProcessorTime.now().since(before).describeStealTime() + "\n\n" + table.markdown();
         System.out.println(result);
         if (!isPrintOnly) {
             GeneratedSection.write(page, "scale", result);
@@ -107,7 +108,7 @@ final class ScaleComparison implements Callable<Integer> {
         Runtime.getRuntime().addShutdownHook(new Thread(system::close));
         system.start();
         system.awaitReady(Deadline.after(TIMEOUT));
-        Duration cpu = allCpu(system);
+        Duration cpu = system.totalCpu();
         EqualTerms.require(system);
         return cpu;
     }
@@ -201,13 +202,9 @@ final class ScaleComparison implements Callable<Integer> {
         Duration calm = Duration.ofSeconds(seconds);
         Duration settling = calm.multipliedBy(SETTLING_TIMES);
         Deadline.after(settling).pause(settling);
-        Duration before = allCpu(system);
+        Duration before = system.totalCpu();
         Deadline.after(calm).pause(calm);
-        return 100.0 * allCpu(system).minus(before).toMillis() / calm.toMillis();
-    }
-
-    private static Duration allCpu(ComparedSystem system) {
-        return system.cpu().values().stream().reduce(Duration.ZERO, Duration::plus);
+        return 100.0 * system.totalCpu().minus(before).toMillis() / calm.toMillis();
     }
 
     private void measureZnodes(ComparedSystem system) throws Exception {
@@ -281,7 +278,7 @@ final class ScaleComparison implements Callable<Integer> {
     private void measureWrites(ComparedSystem system) throws Exception {
         List<Path> directories =
                 ComparedSystem.members().stream().map(system::data).toList();
-        SnapshotFiles snapshots = new SnapshotFiles(directories);
+        GrowingFiles snapshots = new GrowingFiles(directories, SnapshotFiles.NAME);
         WriteDelays delays = new WriteDelays();
         List<LoadClient> clients = new ArrayList<>();
         try {

@@ -60,13 +60,13 @@ final class SizeComparison implements Callable<Integer> {
     public Integer call() throws Exception {
         Path directory = Files.createTempDirectory("grove-size");
         if (parts.contains(Part.ZNODES)) {
-            StolenTime before = StolenTime.now();
+            ProcessorTime before = ProcessorTime.now();
             publish("size-znodes", measureZnodes(directory), before);
         }
         if (!parts.contains(Part.SESSIONS)) {
             return 0;
         }
-        StolenTime before = StolenTime.now();
+        ProcessorTime before = ProcessorTime.now();
         try (SizedEnsemble ensemble = new SizedEnsemble(
                         directory.resolve("sessions"), new Launcher(launcher), ManySessions.HEAP, List.of());
                 ManySessions run = new ManySessions(
@@ -87,12 +87,12 @@ final class SizeComparison implements Callable<Integer> {
         return ManyZnodes.markdown(all.get(0), all.get(all.size() - 1), heap);
     }
 
-    private void publish(String section, String text, StolenTime before) throws Exception {
+    private void publish(String section, String text, ProcessorTime before) throws Exception {
         String result = "%d cores, JDK %s. %s\n%s"
                 .formatted(
                         Runtime.getRuntime().availableProcessors(),
                         System.getProperty("java.version"),
-                        StolenTime.now().since(before),
+                        ProcessorTime.now().since(before).describeStealTime(),
                         text);
         System.out.println(result);
         if (!isPrintOnly) {

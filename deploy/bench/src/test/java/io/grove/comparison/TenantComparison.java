@@ -79,7 +79,7 @@ final class TenantComparison implements Callable<Integer> {
             return 2;
         }
         Path directory = Files.createTempDirectory("grove-tenants");
-        StolenTime before = StolenTime.now();
+        ProcessorTime before = ProcessorTime.now();
         StringBuilder table = new StringBuilder("| system | flood | flood ops/s | members' CPU, cores |"
                 + " quiet p50, ms | p99, ms | p99 slowdown | failed writes, lost sessions, RESYNC |\n"
                 + "|---|---|---:|---:|---:|---:|---:|---:|\n");
@@ -100,7 +100,7 @@ final class TenantComparison implements Callable<Integer> {
                         sessions,
                         rounds,
                         seconds,
-                        StolenTime.now().since(before),
+                        ProcessorTime.now().since(before).describeStealTime(),
                         table);
         System.out.println(result);
         if (!isPrintOnly) {
@@ -159,9 +159,9 @@ final class TenantComparison implements Callable<Integer> {
     private Sum sample(ComparedSystem system, QuietTeam quiet, @Nullable Process flood, String kind) throws Exception {
         long mark = quiet.mark();
         ask(flood, kind);
-        Duration cpuBefore = cpu(system);
+        Duration cpuBefore = system.totalCpu();
         List<CompletableFuture<Double>> writes = quiet.write(Duration.ofSeconds(seconds));
-        Duration cpu = cpu(system).minus(cpuBefore);
+        Duration cpu = system.totalCpu().minus(cpuBefore);
         long operations = Long.parseLong(ask(flood, "end"));
         if (flood != null) {
             flood.inputReader(UTF_8).readLine();
@@ -175,10 +175,6 @@ final class TenantComparison implements Callable<Integer> {
         }
         flood.outputWriter(UTF_8).append(line).append('\n').flush();
         return Objects.requireNonNull(flood.inputReader(UTF_8).readLine(), "the flood has ended");
-    }
-
-    private static Duration cpu(ComparedSystem system) {
-        return system.cpu().values().stream().reduce(Duration.ZERO, Duration::plus);
     }
 
     private String rows(String system, Map<String, Sum> sums) {

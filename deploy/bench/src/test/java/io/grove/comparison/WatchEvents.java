@@ -73,7 +73,7 @@ final class WatchEvents implements WatchPart {
     private static Speed sample(ComparedSystem system, Watchers watchers, WatchLayout layout, Duration length)
             throws Exception {
         List<Double> delaysMs = new ArrayList<>();
-        Duration cpuBefore = cpu(system);
+        Duration cpuBefore = system.totalCpu();
         Deadline end = Deadline.after(length);
         do {
             watchers.watch();
@@ -81,12 +81,8 @@ final class WatchEvents implements WatchPart {
             watchers.change(layout.pathsPerClient());
             delaysMs.add((CLOCK.nanos() - start) / 1e6);
         } while (!end.isOver());
-        double cpuMicros = cpu(system).minus(cpuBefore).toNanos() / 1e3;
+        double cpuMicros = system.totalCpu().minus(cpuBefore).toNanos() / 1e3;
         return new Speed(Spread.of(delaysMs.stream()).median(), cpuMicros / delaysMs.size() / layout.watches());
-    }
-
-    private static Duration cpu(ComparedSystem system) {
-        return system.cpu().values().stream().reduce(Duration.ZERO, Duration::plus);
     }
 
     private static List<String> row(WatchLayout layout, String system, List<Speed> speeds) {
