@@ -5,7 +5,6 @@ import io.grove.command.CommandEnvelope;
 import io.grove.replication.ReplicatedLog;
 import io.grove.server.time.FollowUp;
 import io.grove.server.time.LogClock;
-import io.grove.server.time.ScheduledTask;
 import io.grove.server.time.Scheduler;
 import io.grove.server.time.Ticker;
 import io.grove.server.write.ProposalQueue.Queued;
@@ -29,9 +28,9 @@ import org.slf4j.LoggerFactory;
  * collected for the next one, which is proposed when as many commands wait as are in flight. So entries grow with the
  * load, and all busy clients share the cost of an entry, which hardly depends on its size, while a client that is alone
  * does not wait. Tenants and sessions are served round-robin ({@link ProposalQueue}), so that a continuous writer does
- * not delay the others. These include the sessions of the members, which open and attach client sessions. While
- * commands come in pairs, the first waits a moment for the second ({@link Pairing}). If members are far apart or disks
- * are slow, commands wait only when the {@link PipelineDepth} is used up.
+ * not delay the others. These include the sessions of the members, which open and attach client sessions. If
+ * members are far apart or disks are slow, commands wait only when the {@link PipelineDepth} is used up. No command
+ * waits for one that has not arrived yet.
  *
  * <p>The order of the log is the order of the calls to {@link ReplicatedLog#propose}, so one thread at a time makes
  * them: the executor's, or for a small entry in an idle log the submitting thread ({@link FollowUp}). An entry that
@@ -87,7 +86,7 @@ public final class ProposalBatcher {
     private final Ticker ticker;
     private final StateGate gate;
     private final Executor executor;
-    private final @Nullable Scheduler scheduler;
+    private final Scheduler scheduler;
     private final int commandsMax;
     private final long bytesInFlightMax;
 
@@ -101,50 +100,19 @@ public final class ProposalBatcher {
     private int stepDowns;
 
     private final PipelineDepth depth = new PipelineDepth();
-    private final Pairing pairing = new Pairing();
-    /** The timer while the only queued command waits for a second one to share its log entry; otherwise null. */
-    private @Nullable Wait wait;
-    /** Whether the last command found the log idle, and has since neither completed nor been followed by another. */
-    private boolean isAlone;
 
     /** An entry in flight. */
     private record Proposal(List<Queued> group, int stepDownsBefore, long startNanos, boolean isAlone) {}
-
-    /** The timer that ends a command's wait for a second one, unless the wait is already over. */
-    private final class Wait implements Runnable {
-        private ScheduledTask timer = () -> {};
-
-        @Override
-        public void run() {
-            boolean schedule;
-            synchronized (ProposalBatcher.this) {
-                if (wait == this) {
-                    wait = null;
-                    isAlone = false;
-                    pairing.missed();
-                }
-                schedule = needsSchedule();
-            }
-            if (schedule) {
-                execute(ProposalBatcher.this::pump);
-            }
-        }
-    }
 
     /**
      * A batcher that does not lead yet.
      *
      * @param clock stamps the entries
      * @param executor one thread, in order
-     * @param scheduler ends pauses, and the wait of a command for a second one; null if no command may wait
+     * @param scheduler ends the pauses of sessions
      */
     public ProposalBatcher(
-            LogClock clock,
-            Ticker ticker,
-            StateGate gate,
-            Executor executor,
-            @Nullable Scheduler scheduler,
-            Limits limits) {
+            LogClock clock, Ticker ticker, StateGate gate, Executor executor, Scheduler scheduler, Limits limits) {
         this.clock = clock;
         this.ticker = ticker;
         this.gate = gate;
@@ -169,8 +137,6 @@ public final class ProposalBatcher {
             inFlight = 0;
             commandsInFlight = 0;
             bytesInFlight = 0;
-            isAlone = false;
-            endWait();
             queue.drain().forEach(queued -> lossCallbacks.add(queued.onLost()));
         }
         gate.releaseAll();
@@ -190,7 +156,6 @@ public final class ProposalBatcher {
             if (log == null || !queue.hasCapacityFor(commands)) {
                 return false;
             }
-            pair(commands.size());
             for (CommandEnvelope command : commands) {
                 queue.add(command, onLost);
             }
@@ -219,7 +184,7 @@ public final class ProposalBatcher {
      * progress.
      */
     public synchronized void pause(WritePause pause) {
-        if (log != null && scheduler != null && queue.pause(pause.sessionId())) {
+        if (log != null && queue.pause(pause.sessionId())) {
             scheduler.schedule(() -> resume(pause.sessionId()), pause.durationMs());
         }
     }
@@ -239,30 +204,6 @@ public final class ProposalBatcher {
         return inFlight == 0 && queue.size() <= 2 && queue.bytes() <= SMALL_ENTRY_BYTES;
     }
 
-    /**
-     * Updates the {@link Pairing} statistics before commands are added. If that pays, lets a single command wait for a
-     * second one to share its log entry.
-     */
-    private void pair(int arriving) {
-        if (queue.size() + commandsInFlight == 1) {
-            pairing.hit();
-        }
-        isAlone = arriving == 1 && queue.isEmpty() && commandsInFlight == 0;
-        endWait();
-        if (isAlone && scheduler != null && commandsMax > 1 && depth.get() < 2 && pairing.isWorthWaiting()) {
-            Wait begun = new Wait();
-            begun.timer = scheduler.schedule(begun, Pairing.WAIT_MS);
-            wait = begun;
-        }
-    }
-
-    private void endWait() {
-        if (wait != null) {
-            wait.timer.cancel();
-            wait = null;
-        }
-    }
-
     private boolean needsSchedule() {
         boolean schedule = !isScheduled && isDue();
         isScheduled |= schedule;
@@ -271,7 +212,6 @@ public final class ProposalBatcher {
 
     private boolean isDue() {
         return !queue.isEmpty()
-                && wait == null
                 && (inFlight < depth.get() || queue.size() >= Math.min(commandsInFlight, commandsMax))
                 && inFlight < depth.get() + BATCHES_IN_FLIGHT_MAX
                 && bytesInFlight < bytesInFlightMax
@@ -375,10 +315,6 @@ public final class ProposalBatcher {
                 inFlight--;
                 commandsInFlight -= group.size();
                 bytesInFlight -= bytes(group);
-                if (isAlone) {
-                    isAlone = false;
-                    pairing.missed();
-                }
             }
             schedule = needsSchedule();
         }

@@ -128,52 +128,14 @@ class ProposalBatcherTest {
         }
     }
 
+    /** In steady traffic, each command arrives while the previous one is in flight. That predicts nothing. */
     @Test
-    void commandsThatComeInPairsShareAnEntry() {
-        learnPairs();
-
-        submit(101);
-        assertThat(batcher.queueSize()).isEqualTo(1);
-        submit(102);
-
-        assertThat(log.numbers()).last().isEqualTo(List.of(101L, 102L));
-    }
-
-    @Test
-    void unpairedCommandIsProposedAloneAndPairingSoonStops() {
-        learnPairs();
-        int waits = 0;
-
-        for (long n = 101; n <= 120; n++) {
-            submit(n);
-            waits += batcher.queueSize();
-            time.advance(Pairing.WAIT_MS);
-            assertThat(log.numbers()).last().isEqualTo(List.of(n));
-            log.complete(log.batches.size() - 1);
-        }
-
-        assertThat(waits).isEqualTo(3);
-    }
-
-    @Test
-    void steppingDownEndsAWait() {
-        learnPairs();
-        submit(101);
-
-        batcher.stepDown();
-        assertThat(losses).isEqualTo(1);
-
-        batcher.lead(log);
-        submit(101);
-        time.advance(Pairing.WAIT_MS);
-        assertThat(log.numbers()).last().isEqualTo(List.of(101L));
-    }
-
-    private void learnPairs() {
+    void commandInAnIdleLogNeverWaitsWhateverCameBefore() {
         batcher.lead(log);
         int completed = 0;
-        for (long n = 1; n <= 40; n += 2) {
+        for (long n = 1; n <= 100; n += 2) {
             submit(n);
+            assertThat(log.numbers()).last().isEqualTo(List.of(n));
             submit(n + 1);
             while (completed < log.batches.size()) {
                 log.complete(completed++);

@@ -114,7 +114,7 @@ class SessionLaneTest {
                 time,
                 new StateGate(() -> MachineState.EMPTY, new StateLimit(Long.MAX_VALUE), new BootstrapPolicy("")),
                 time,
-                null,
+                time,
                 new ProposalBatcher.Limits(1, 1, Integer.MAX_VALUE));
         Forwarder forwarder = new Forwarder(new MemberId("m1"), batcher, peers, () -> {}, () -> false);
         forwarder.leadershipChanged(new Leadership(1, Optional.of(new MemberId("m2")), false));
