@@ -28,6 +28,12 @@ public final class HeapSizing {
      */
     private static final int BUSY_S = 2;
 
+    /**
+     * The allocation rate from which a member gets no full collection, whose pause its clients would notice: about 25
+     * sequential writes per second.
+     */
+    static final long IN_USE_BYTES_PER_S = 512 << 10;
+
     /** A full collection runs only if at most this much heap is in use, which takes about a tenth of a second. */
     static final long COMPACTED_BYTES_MAX = 80 << 20;
 
@@ -54,7 +60,8 @@ public final class HeapSizing {
     }
 
     void tick() {
-        busySeconds = heap.takeAllocatedBytes() < BUSY_BYTES_PER_S ? 0 : Math.min(BUSY_S, busySeconds + 1);
+        long allocatedBytes = heap.takeAllocatedBytes();
+        busySeconds = allocatedBytes < BUSY_BYTES_PER_S ? 0 : Math.min(BUSY_S, busySeconds + 1);
         if (busySeconds == BUSY_S) {
             if (idleSeconds >= shrinkDelaySeconds) {
                 grow();
@@ -63,7 +70,7 @@ public final class HeapSizing {
         } else if (++idleSeconds == shrinkDelaySeconds) {
             heap.beginShrinking();
         } else if (idleSeconds == shrinkDelaySeconds + SHRINKING_S) {
-            if (busySeconds == 0 && heap.usedBytes() <= COMPACTED_BYTES_MAX) {
+            if (allocatedBytes < IN_USE_BYTES_PER_S && heap.usedBytes() <= COMPACTED_BYTES_MAX) {
                 heap.compact();
             }
             heap.endShrinking();

@@ -1,6 +1,7 @@
 package io.grove.server.heap;
 
 import static io.grove.server.heap.HeapSizing.BUSY_BYTES_PER_S;
+import static io.grove.server.heap.HeapSizing.IN_USE_BYTES_PER_S;
 import static io.grove.server.heap.HeapSizing.LONG_IDLE_S;
 import static io.grove.server.heap.HeapSizing.SHRINKING_S;
 import static io.grove.server.heap.HeapSizing.SHRINK_DELAY_MAX_S;
@@ -71,11 +72,18 @@ class HeapSizingTest {
         pass(1_000, BUSY_BYTES_PER_S);
         assertThat(calls).containsExactly("whole");
 
-        pass(100_000, BUSY_BYTES_PER_S - 1);
+        pass(100_000, IN_USE_BYTES_PER_S - 1);
         assertThat(calls).containsExactly("whole", "begin", "compact", "end");
 
         pass(1_000, BUSY_BYTES_PER_S);
         assertThat(calls).containsExactly("whole", "begin", "compact", "end", "whole");
+    }
+
+    @Test
+    void shrinksWithoutAFullCollectionUnderLightSteadyLoad() {
+        pass(1_000, BUSY_BYTES_PER_S - 1);
+
+        assertThat(calls).containsExactly("whole", "begin", "end");
     }
 
     @Test
