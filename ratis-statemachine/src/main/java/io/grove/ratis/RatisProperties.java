@@ -1,7 +1,6 @@
 package io.grove.ratis;
 
 import static org.apache.ratis.util.TimeDuration.ONE_MILLISECOND;
-import static org.apache.ratis.util.TimeDuration.ONE_SECOND;
 
 import io.grove.ratis.directory.BadRecord;
 import io.grove.ratis.directory.RatisSettings;
@@ -144,8 +143,6 @@ final class RatisProperties {
         RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(properties, true);
         // Small, because a failed connection loses the chunk in flight.
         RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(properties, SizeInBytes.valueOf(256L << 10));
-        // Batches entries while others are being sent; otherwise each is sent alone, which is slower.
-        RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, ONE_MILLISECOND);
         // By default, while a follower is still appending a request, it treats any other request with the same first
         // index as a duplicate: it drops that request's entries, yet acknowledges them all
         // (ServerImplUtils.NavigableIndices in 3.3.0). A leader that resends after an inconsistency would count entries
@@ -160,8 +157,9 @@ final class RatisProperties {
         // flight.
         RaftServerConfigKeys.Write.setElementLimit(properties, 1_024);
         RaftServerConfigKeys.Write.setByteLimit(properties, SizeInBytes.valueOf(128L << 20));
-        // The state machine guarantees exactly-once; with the default, every member would keep each reply for 60 s.
-        RaftServerConfigKeys.RetryCache.setExpiryTime(properties, ONE_SECOND);
+        // The state machine guarantees exactly-once, so Ratis's cache of replies is never used. By default every member
+        // would keep each reply for 60 s, and young collections would copy it.
+        RaftServerConfigKeys.RetryCache.setExpiryTime(properties, ONE_MILLISECOND);
     }
 
     /** The maximum entry size. A leader that is given a larger entry steps down, so none may reach Ratis. */

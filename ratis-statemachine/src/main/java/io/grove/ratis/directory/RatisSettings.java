@@ -182,8 +182,14 @@ public record RatisSettings(
     public record Log(int batchBytesMax, long segmentBytes, long preallocatedBytes, long entriesKept, long bytesKept) {
         private static final int BATCH_BYTES_MAX = 18 << 20;
 
+        /**
+         * The write that reaches the end of the zeros waits until the next ones are on disk, on all members at once.
+         * This many take little longer than an fsync.
+         */
+        private static final long PREALLOCATED_BYTES = 512L << 10;
+
         /** 4 MiB batches, 8 MiB files, 1,000 entries kept unless they are more than 256 MiB. */
-        public static final Log DEFAULT = new Log(4 << 20, 8L << 20, 4L << 20, 1_000, 256L << 20);
+        public static final Log DEFAULT = new Log(4 << 20, 8L << 20, PREALLOCATED_BYTES, 1_000, 256L << 20);
 
         /** Checks the sizes. */
         public Log {
