@@ -4,7 +4,7 @@ import java.util.Set;
 
 /**
  * The settings of ZooKeeper 3.4 to 3.9 that members do not need, whatever their values. Each is listed by its full
- * name, because a pattern would also match settings that nobody has examined.
+ * name, because a pattern would also match settings that have not been examined.
  */
 final class UnneededSettings {
     /** ZooKeeper's own files. Members have their own format, and delete old files by themselves. */
