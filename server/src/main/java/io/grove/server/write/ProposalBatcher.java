@@ -5,10 +5,12 @@ import io.grove.command.CommandEnvelope;
 import io.grove.replication.ReplicatedLog;
 import io.grove.server.time.FollowUp;
 import io.grove.server.time.LogClock;
+import io.grove.server.time.ScheduledTask;
 import io.grove.server.time.Scheduler;
 import io.grove.server.time.Ticker;
 import io.grove.server.write.ProposalQueue.Queued;
 import io.grove.tree.SessionId;
+import io.grove.tree.ZnodeTree;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -28,9 +30,9 @@ import org.slf4j.LoggerFactory;
  * collected for the next one, which is proposed when as many commands wait as are in flight. So entries grow with the
  * load, and all busy clients share the cost of an entry, which hardly depends on its size, while a client that is alone
  * does not wait. Tenants and sessions are served round-robin ({@link ProposalQueue}), so that a continuous writer does
- * not delay the others. These include the sessions of the members, which open and attach client sessions. If
- * members are far apart or disks are slow, commands wait only when the {@link PipelineDepth} is used up. No command
- * waits for one that has not arrived yet.
+ * not delay the others. These include the sessions of the members, which open and attach client sessions. If members
+ * are far apart or disks are slow, commands wait only when the {@link PipelineDepth} is used up. While the log is idle,
+ * no command waits, except for the requeue in a lock handover ({@link Requeues}).
  *
  * <p>The order of the log is the order of the calls to {@link ReplicatedLog#propose}, so one thread at a time makes
  * them: the executor's, or for a small entry in an idle log the submitting thread ({@link FollowUp}). An entry that
@@ -100,16 +102,38 @@ public final class ProposalBatcher {
     private int stepDowns;
 
     private final PipelineDepth depth = new PipelineDepth();
+    private final Requeues requeues = new Requeues();
+    /** Set while the only queued command is a requeue that waits for the next command. */
+    private @Nullable RequeueWait requeueWait;
 
     /** An entry in flight. */
     private record Proposal(List<Queued> group, int stepDownsBefore, long startNanos, boolean isAlone) {}
+
+    /** The timer that ends a requeue's wait, unless the wait is already over. */
+    private final class RequeueWait implements Runnable {
+        private ScheduledTask timer = () -> {};
+
+        @Override
+        public void run() {
+            boolean schedule;
+            synchronized (ProposalBatcher.this) {
+                if (requeueWait == this) {
+                    requeueWait = null;
+                }
+                schedule = needsSchedule();
+            }
+            if (schedule) {
+                execute(ProposalBatcher.this::pump);
+            }
+        }
+    }
 
     /**
      * A batcher that does not lead yet.
      *
      * @param clock stamps the entries
      * @param executor one thread, in order
-     * @param scheduler ends the pauses of sessions
+     * @param scheduler ends the pauses of sessions, and the wait of a requeue
      */
     public ProposalBatcher(
             LogClock clock, Ticker ticker, StateGate gate, Executor executor, Scheduler scheduler, Limits limits) {
@@ -137,6 +161,7 @@ public final class ProposalBatcher {
             inFlight = 0;
             commandsInFlight = 0;
             bytesInFlight = 0;
+            endRequeueWait();
             queue.drain().forEach(queued -> lossCallbacks.add(queued.onLost()));
         }
         gate.releaseAll();
@@ -156,7 +181,15 @@ public final class ProposalBatcher {
             if (log == null || !queue.hasCapacityFor(commands)) {
                 return false;
             }
+            ZnodeTree tree = gate.tree();
+            endRequeueWait();
+            if (queue.isEmpty()
+                    && commands.size() == 1
+                    && requeues.isRequeue(commands.get(0), tree, commandsInFlight)) {
+                beginRequeueWait();
+            }
             for (CommandEnvelope command : commands) {
+                requeues.record(command, tree);
                 queue.add(command, onLost);
             }
             schedule = needsSchedule();
@@ -192,6 +225,7 @@ public final class ProposalBatcher {
     private void resume(SessionId session) {
         boolean schedule;
         synchronized (this) {
+            endRequeueWait();
             queue.resume(session);
             schedule = needsSchedule();
         }
@@ -204,6 +238,19 @@ public final class ProposalBatcher {
         return inFlight == 0 && queue.size() <= 2 && queue.bytes() <= SMALL_ENTRY_BYTES;
     }
 
+    private void beginRequeueWait() {
+        RequeueWait begun = new RequeueWait();
+        begun.timer = scheduler.schedule(begun, Requeues.WAIT_MS);
+        requeueWait = begun;
+    }
+
+    private void endRequeueWait() {
+        if (requeueWait != null) {
+            requeueWait.timer.cancel();
+            requeueWait = null;
+        }
+    }
+
     private boolean needsSchedule() {
         boolean schedule = !isScheduled && isDue();
         isScheduled |= schedule;
@@ -212,6 +259,7 @@ public final class ProposalBatcher {
 
     private boolean isDue() {
         return !queue.isEmpty()
+                && requeueWait == null
                 && (inFlight < depth.get() || queue.size() >= Math.min(commandsInFlight, commandsMax))
                 && inFlight < depth.get() + BATCHES_IN_FLIGHT_MAX
                 && bytesInFlight < bytesInFlightMax

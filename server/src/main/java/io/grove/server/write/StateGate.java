@@ -11,6 +11,7 @@ import io.grove.machine.MachineState;
 import io.grove.server.state.AppliedObserver;
 import io.grove.session.Session;
 import io.grove.tree.SessionId;
+import io.grove.tree.ZnodeTree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -81,6 +82,11 @@ public final class StateGate {
     /** The tenant of a session in the current state; empty if it has none. */
     String tenantOf(SessionId id) {
         return current.get().sessions().tenantOf(id);
+    }
+
+    /** The current tree, without the entries in flight. */
+    ZnodeTree tree() {
+        return current.get().tree();
     }
 
     /**

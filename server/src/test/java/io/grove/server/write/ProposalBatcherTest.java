@@ -15,7 +15,9 @@ import io.grove.replication.TermAck;
 import io.grove.server.sim.SimTime;
 import io.grove.server.time.FollowUp;
 import io.grove.server.time.LogClock;
+import io.grove.testing.States;
 import io.grove.tree.Caller;
+import io.grove.tree.CreateMode;
 import io.grove.tree.SessionId;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
@@ -36,10 +38,11 @@ class ProposalBatcherTest {
     private final SimTime latency = new SimTime();
 
     private final HeldLog log = new HeldLog();
+    private MachineState state = MachineState.EMPTY;
     private final ProposalBatcher batcher = new ProposalBatcher(
             new LogClock(time),
             latency,
-            new StateGate(() -> MachineState.EMPTY, new StateLimit(Long.MAX_VALUE), new BootstrapPolicy("")),
+            new StateGate(() -> state, new StateLimit(Long.MAX_VALUE), new BootstrapPolicy("")),
             time,
             time,
             new ProposalBatcher.Limits(COMMANDS_MAX, QUEUE_MAX, BYTES_MAX));
@@ -141,6 +144,54 @@ class ProposalBatcherTest {
                 log.complete(completed++);
             }
         }
+    }
+
+    @Test
+    void requeueSharesTheEntryOfTheNextCommand() {
+        releaseAndRequeue();
+
+        submit(3);
+
+        assertThat(log.numbers()).containsExactly(List.of(1L), List.of(2L, 3L));
+    }
+
+    @Test
+    void requeueIsProposedAloneIfNoCommandFollows() {
+        releaseAndRequeue();
+
+        time.advance(Requeues.WAIT_MS);
+
+        assertThat(log.numbers()).containsExactly(List.of(1L), List.of(2L));
+    }
+
+    @Test
+    void steppingDownDropsAWaitingRequeue() {
+        releaseAndRequeue();
+
+        batcher.stepDown();
+        time.advance(Requeues.WAIT_MS);
+
+        assertThat(losses).isEqualTo(1);
+        assertThat(log.batches).hasSize(1);
+    }
+
+    /** Write 1 releases a lock with two contenders, and write 2 queues for it again. */
+    private void releaseAndRequeue() {
+        SessionId session = new SessionId(1);
+        Command join = new Command.Create("/q/lock-", null, CreateMode.EPHEMERAL_SEQUENTIAL, session);
+        Command release = new Command.Delete(new ZnodePath("/q/lock-0000000000"), Expected.ANY);
+        state = States.after(
+                state, new Command.OpenSession(10_000, new byte[0], "", false), States.create("/q", new byte[0]));
+        state = States.write(States.write(state, session, join).next(), session, join)
+                .next();
+        batcher.lead(log);
+
+        batcher.submit(List.of(new CommandEnvelope(session, 1, 1, 0, Caller.ANONYMOUS, release)), () -> losses++);
+        time.advance(0);
+        log.complete(0);
+        batcher.submit(List.of(new CommandEnvelope(session, 1, 2, 0, Caller.ANONYMOUS, join)), () -> losses++);
+        time.advance(1);
+        assertThat(batcher.queueSize()).isEqualTo(1);
     }
 
     @Test
