@@ -29,7 +29,7 @@ public final class HeapSizing {
     private static final int BUSY_S = 2;
 
     /**
-     * The allocation rate from which a member gets no full collection, whose pause its clients would notice: about 25
+     * The allocation rate from which the full collection is postponed, because clients would notice its pause: about 25
      * sequential writes per second.
      */
     static final long IN_USE_BYTES_PER_S = 512 << 10;
@@ -44,6 +44,7 @@ public final class HeapSizing {
     private int busySeconds;
     private long idleSeconds;
     private boolean hasShrunk;
+    private boolean isCompactionDue;
 
     HeapSizing(Heap heap) {
         this.heap = heap;
@@ -67,12 +68,20 @@ public final class HeapSizing {
                 grow();
             }
             idleSeconds = 0;
-        } else if (++idleSeconds == shrinkDelaySeconds) {
+            return;
+        }
+        if (++idleSeconds == shrinkDelaySeconds) {
             heap.beginShrinking();
-        } else if (idleSeconds == shrinkDelaySeconds + SHRINKING_S) {
-            if (allocatedBytes < IN_USE_BYTES_PER_S && heap.usedBytes() <= COMPACTED_BYTES_MAX) {
+        }
+        boolean endsShrinking = idleSeconds == shrinkDelaySeconds + SHRINKING_S;
+        isCompactionDue |= endsShrinking;
+        if (isCompactionDue && allocatedBytes < IN_USE_BYTES_PER_S) {
+            isCompactionDue = false;
+            if (heap.usedBytes() <= COMPACTED_BYTES_MAX) {
                 heap.compact();
             }
+        }
+        if (endsShrinking) {
             heap.endShrinking();
             LOG.debug("event=memory_returned heap_used_bytes={}", heap.usedBytes());
         }
@@ -80,6 +89,7 @@ public final class HeapSizing {
 
     private void grow() {
         heap.keepWhole();
+        isCompactionDue = false;
         // The first idle period follows startup, and so reveals nothing about the load.
         boolean wasPremature = hasShrunk && idleSeconds < shrinkDelaySeconds + LONG_IDLE_S;
         shrinkDelaySeconds = wasPremature ? Math.min(SHRINK_DELAY_MAX_S, 2 * shrinkDelaySeconds) : SHRINK_DELAY_MIN_S;

@@ -80,10 +80,21 @@ class HeapSizingTest {
     }
 
     @Test
-    void shrinksWithoutAFullCollectionUnderLightSteadyLoad() {
+    void postponesTheFullCollectionWhileClientsWrite() {
         pass(1_000, BUSY_BYTES_PER_S - 1);
-
         assertThat(calls).containsExactly("whole", "begin", "end");
+
+        pass(1_000, 0);
+        assertThat(calls).containsExactly("whole", "begin", "end", "compact");
+    }
+
+    @Test
+    void loadCancelsAPostponedFullCollection() {
+        pass(1_000, BUSY_BYTES_PER_S - 1);
+        pass(10, BUSY_BYTES_PER_S);
+        pass(SHRINK_DELAY_MIN_S - 1, 0);
+
+        assertThat(calls).containsExactly("whole", "begin", "end", "whole");
     }
 
     @Test
