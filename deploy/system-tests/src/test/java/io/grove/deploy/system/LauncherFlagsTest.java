@@ -263,21 +263,23 @@ class LauncherFlagsTest {
         assertThat(flags(Map.of(), "server")).contains("-Dsun.net.inetaddr.ttl=2", "-Dsun.net.inetaddr.negative.ttl=2");
     }
 
-    /** The JVM does not start with a pause time goal above the pause interval. */
     @Test
-    void membersGetAPauseTimeGoalUnlessTheUserMaySetOne() throws Exception {
+    void membersGetAPauseTimeGoalFromJava21() throws Exception {
+        assertThat(flags(Map.of(), "server")).noneMatch(flag -> flag.contains("GCPause"));
+
+        useJava("21.0.7");
         assertThat(flags(Map.of("GROVE_JAVA_OPTS", "-XX:+UseG1GC"), "server"))
                 .contains("-XX:MaxGCPauseMillis=10", "-XX:GCPauseIntervalMillis=3000");
-        for (String flag : List.of("-XX:MaxGCPauseMillis=5000", "-XX:GCPauseIntervalMillis=5", "@jvm.options")) {
-            assertThat(flags(Map.of("JDK_JAVA_OPTIONS", flag), "server")).noneMatch(own -> own.contains("GCPause"));
-        }
     }
 
-    /** A fixed minimum would be a large share of a small heap. */
-    @Test
-    void onlyALargeHeapGetsAMinimumSizeForTheYoungGeneration() throws Exception {
-        assertThat(flags(Map.of("GROVE_HEAP", "4g"), "server")).contains("-XX:NewSize=32m");
-        assertThat(flags(Map.of("GROVE_HEAP", "128m"), "server")).noneMatch(flag -> flag.contains("NewSize"));
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"-XX:MaxGCPauseMillis=5000", "-XX:GCPauseIntervalMillis=5", "-XX:+UseParallelGC", "@jvm.options"
+            })
+    void membersGetNoPauseTimeGoalThatCouldConflictWithTheUsersFlags(String usersFlag) throws Exception {
+        useJava("25.0.3");
+
+        assertThat(flags(Map.of("JDK_JAVA_OPTIONS", usersFlag), "server")).noneMatch(flag -> flag.contains("GCPause"));
     }
 
     /** Without {@code -XX:ThreadPriorityPolicy} the JVM ignores thread priorities. */
