@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 @Command(name = "compare --latency")
 final class LatencyComparison implements Callable<Integer> {
     private static final String SECTION = "latency";
-    private static final Rounds USUAL = new Rounds(2, Duration.ofMinutes(3), Duration.ofSeconds(20));
+    private static final Rounds USUAL = new Rounds(2, Duration.ofMinutes(3), Duration.ofSeconds(15));
 
     @Mixin
     private final RunOptions options = new RunOptions();

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
  */
 final class LatencyTrial {
     /** The measurements with the large tree are this many times as long, so that each includes a snapshot. */
-    static final int LONG_FACTOR = 3;
+    static final int LONG_FACTOR = 4;
 
     private static final int LARGE_TREE_ZNODES = 200_000;
     private static final int ZNODES_PER_COMMIT = 100;
@@ -59,8 +59,8 @@ final class LatencyTrial {
                     "%s, %,d znodes".formatted(LatencyLoad.TYPICAL, LARGE_TREE_ZNODES), sendLong(clients, pauses));
         });
         String leader = system.leader();
-        restart("the same, after a follower's restart", othersThan(leader).get(0));
-        restart("the same, after the leader's restart", system.leader());
+        restart("the same, while a follower restarts", othersThan(leader).get(0));
+        restart("the same, while the former leader restarts", system.leader());
         return samples;
     }
 
@@ -85,7 +85,10 @@ final class LatencyTrial {
         return LARGE_TREE + "/" + number;
     }
 
-    /** Stops a member, and measures the clients of the other members from the moment at which it starts again. */
+    /**
+     * Stops a member, and measures the clients of the other members from the moment at which it starts again. The
+     * failover is over by then; {@link FailoverComparison} measures it.
+     */
     private void restart(String row, String member) throws Exception {
         List<String> others = othersThan(member);
         List<Pauses> pauses = new ArrayList<>();

@@ -35,6 +35,10 @@ final class StallMonitor implements AutoCloseable {
     /** The processors count as busy if they were idle for less than this share of a sample. */
     private static final double IDLE_MIN = 0.1;
 
+    /** A restarted member's compiler threads appear only after a while, but searching for them is expensive. */
+    private static final int SAMPLES_PER_SEARCH = 30;
+
+    private final ComparedSystem system;
     private final List<Pauses> pauses;
     private final GrowingFiles snapshots;
     private final GrowingFiles logs;
@@ -45,6 +49,7 @@ final class StallMonitor implements AutoCloseable {
     // After the constructor, only the sampler's thread uses these fields.
     private final Map<StallCause, List<Interval>> observed = new EnumMap<>(StallCause.class);
     private Counters last;
+    private long samples;
 
     /** The cumulative counters at one time. */
     private record Counters(long nanos, long clientPausesMs, Compilers compilers, ProcessorTime processors) {
@@ -62,6 +67,7 @@ final class StallMonitor implements AutoCloseable {
      * @param pauses the GC logs of the members that serve the load
      */
     StallMonitor(ComparedSystem system, List<Pauses> pauses) throws IOException {
+        this.system = system;
         this.pauses = pauses;
         List<Path> directories = system.memberIds().stream().map(system::data).toList();
         snapshots = new GrowingFiles(directories, SnapshotFiles.NAME);
@@ -81,7 +87,10 @@ final class StallMonitor implements AutoCloseable {
     private void sample() {
         Counters before = last;
         try {
-            last = Counters.now(before.compilers().updated());
+            Compilers compilers = ++samples % SAMPLES_PER_SEARCH == 0
+                    ? Compilers.of(system)
+                    : before.compilers().updated();
+            last = Counters.now(compilers);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
