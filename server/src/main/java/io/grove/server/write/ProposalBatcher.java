@@ -102,7 +102,7 @@ public final class ProposalBatcher {
     private int stepDowns;
 
     private final PipelineDepth depth = new PipelineDepth();
-    private final Requeues requeues = new Requeues();
+    private final Requeues requeues;
     /** Set while the only queued command is a requeue that waits for the next command. */
     private @Nullable RequeueWait requeueWait;
 
@@ -139,6 +139,7 @@ public final class ProposalBatcher {
             LogClock clock, Ticker ticker, StateGate gate, Executor executor, Scheduler scheduler, Limits limits) {
         this.clock = clock;
         this.ticker = ticker;
+        this.requeues = new Requeues(ticker);
         this.gate = gate;
         this.scheduler = scheduler;
         this.executor = executor;
@@ -185,11 +186,11 @@ public final class ProposalBatcher {
             endRequeueWait();
             if (queue.isEmpty()
                     && commands.size() == 1
-                    && requeues.isRequeue(commands.get(0), tree, commandsInFlight)) {
+                    && requeues.isRequeue(commands.get(0).command(), tree, commandsInFlight)) {
                 beginRequeueWait();
             }
             for (CommandEnvelope command : commands) {
-                requeues.record(command, tree);
+                requeues.record(command.command(), tree);
                 queue.add(command, onLost);
             }
             schedule = needsSchedule();

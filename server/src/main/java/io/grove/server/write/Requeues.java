@@ -3,14 +3,20 @@ package io.grove.server.write;
 import io.grove.api.internal.lock.LockNote;
 import io.grove.api.internal.lock.QueueEntry;
 import io.grove.command.Command;
-import io.grove.command.CommandEnvelope;
+import io.grove.server.time.Ticker;
 import io.grove.tree.CreateMode;
+import io.grove.tree.NodeKind;
 import io.grove.tree.SessionId;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
 import io.grove.tree.ZnodeTree;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Recognizes the second half of a lock handover: the session that has just released an exclusive lock queues for it
@@ -22,34 +28,42 @@ final class Requeues {
     /** How long a requeue waits for another command at most. */
     static final long WAIT_MS = 5;
 
+    /** A create that comes later than this after the release is not part of the handover. */
+    static final long HANDOVER_MS = 50;
+
     /** The next holder's release may arrive before the previous holder's requeue. */
     private static final int RELEASES_KEPT = 2;
 
+    /** Limits the work for a long queue. */
+    private static final int CHILDREN_EXAMINED = 16;
+
+    private final Ticker ticker;
     private final Deque<Release> releases = new ArrayDeque<>();
 
-    private record Release(SessionId session, ZnodePath queue) {}
+    private record Release(SessionId holder, ZnodePath queue, long nanos) {}
 
-    /** Remembers a command that releases a lock for which its session had to compete. */
-    void record(CommandEnvelope envelope, ZnodeTree tree) {
-        if (envelope.command() instanceof Command.Delete delete && isContended(delete.path(), tree)) {
+    Requeues(Ticker ticker) {
+        this.ticker = ticker;
+    }
+
+    /** Remembers a command that deletes the oldest contender of a lock, for which others are waiting. */
+    void record(Command command, ZnodeTree tree) {
+        if (!(command instanceof Command.Delete delete)
+                || delete.path().isRoot()
+                || !isExclusive(delete.path().name(), null)) {
+            return;
+        }
+        ZnodePath queue = delete.path().parent();
+        Znode deleted = tree.find(delete.path());
+        List<Znode> contenders = firstContenders(queue, tree);
+        if (deleted != null
+                && contenders.size() > 1
+                && contenders.stream().allMatch(contender -> contender.czxid() >= deleted.czxid())) {
             if (releases.size() == RELEASES_KEPT) {
                 releases.removeLast();
             }
-            releases.addFirst(new Release(envelope.sessionId(), delete.path().parent()));
+            releases.addFirst(new Release(deleted.owner(), queue, ticker.nanos()));
         }
-    }
-
-    /**
-     * Whether the znode is a contender whose queue has changed since it joined. That excludes a lock with a single
-     * user, and a client that withdraws at once because the lock is taken.
-     */
-    private static boolean isContended(ZnodePath path, ZnodeTree tree) {
-        if (path.isRoot() || QueueEntry.of(path.name(), null).isEmpty()) {
-            return false;
-        }
-        Znode queue = tree.find(path.parent());
-        Znode contender = queue == null ? null : queue.child(path.name());
-        return queue != null && contender != null && queue.pzxid() > contender.czxid();
     }
 
     /**
@@ -57,26 +71,50 @@ final class Requeues {
      *
      * @param commandsInFlight the commands that may not be in the tree yet; each could remove a contender
      */
-    boolean isRequeue(CommandEnvelope envelope, ZnodeTree tree, int commandsInFlight) {
-        if (!(envelope.command() instanceof Command.Create create)
-                || create.mode() != CreateMode.EPHEMERAL_SEQUENTIAL) {
+    boolean isRequeue(Command command, ZnodeTree tree, int commandsInFlight) {
+        if (!(command instanceof Command.Create create) || create.mode() != CreateMode.EPHEMERAL_SEQUENTIAL) {
             return false;
         }
         int slash = create.path().lastIndexOf('/');
         String parent = create.path().substring(0, Math.max(0, slash));
-        return releases.stream()
-                        .filter(release -> release.session().equals(envelope.sessionId())
-                                && release.queue().value().equals(parent))
-                        .map(release -> tree.find(release.queue()))
-                        .anyMatch(queue -> queue != null && queue.children().size() > commandsInFlight)
-                && isExclusive(create.path().substring(slash + 1), LockNote.of(LockNote.head(create.data())));
+        for (Release release : releases) {
+            if (release.holder().equals(create.owner())
+                    && release.queue().value().equals(parent)
+                    && ticker.nanos() - release.nanos() < TimeUnit.MILLISECONDS.toNanos(HANDOVER_MS)) {
+                String name = create.path().substring(slash + 1) + "0".repeat(QueueEntry.DIGITS);
+                return isExclusive(name, create.data())
+                        && firstContenders(release.queue(), tree).size() > commandsInFlight;
+            }
+        }
+        return false;
+    }
+
+    private static List<Znode> firstContenders(ZnodePath path, ZnodeTree tree) {
+        Znode queue = tree.find(path);
+        if (queue == null) {
+            return List.of();
+        }
+        return StreamSupport.stream(queue.children().spliterator(), false)
+                .limit(CHILDREN_EXAMINED)
+                .filter(child -> child.getValue().kind() == NodeKind.EPHEMERAL
+                        && QueueEntry.of(child.getKey(), null).isPresent())
+                .map(Map.Entry::getValue)
+                .toList();
     }
 
     /** Readers and the contenders of a semaphore may get the lock although others are before them. */
-    private static boolean isExclusive(String prefix, LockNote note) {
-        return note.holders() == 1
-                && QueueEntry.of(prefix + "0".repeat(QueueEntry.DIGITS), note)
-                        .filter(contender -> !contender.isReader())
-                        .isPresent();
+    private static boolean isExclusive(String name, byte @Nullable [] data) {
+        return QueueEntry.of(name, null)
+                        .filter(contender -> !contender.isReader() && !endsInAnotherWord(contender))
+                        .isPresent()
+                && LockNote.of(LockNote.head(data)).holders() == 1;
+    }
+
+    /** Whether the marker is only the end of a word, as {@code lock-} is in {@code block-}. */
+    private static boolean endsInAnotherWord(QueueEntry entry) {
+        int start = entry.prefix().length() - entry.marker().length();
+        return start > 0
+                && Character.isLetter(entry.marker().charAt(0))
+                && Character.isLetter(entry.prefix().charAt(start - 1));
     }
 }

@@ -165,18 +165,28 @@ class ProposalBatcherTest {
     }
 
     @Test
-    void steppingDownDropsAWaitingRequeue() {
-        releaseAndRequeue();
+    void requeueNeverDelaysACommandThatIsQueuedOrArrivesWithIt() {
+        CommandEnvelope requeue = releaseLock();
 
-        batcher.stepDown();
-        time.advance(Requeues.WAIT_MS);
+        batcher.submit(List.of(write(3, 0)), () -> losses++);
+        batcher.submit(List.of(requeue), () -> losses++);
+        time.advance(0);
+        assertThat(log.batches).hasSize(2);
 
-        assertThat(losses).isEqualTo(1);
-        assertThat(log.batches).hasSize(1);
+        log.complete(1);
+        batcher.submit(List.of(requeue, write(4, 0)), () -> losses++);
+        time.advance(0);
+        assertThat(log.batches).hasSize(3);
     }
 
-    /** Write 1 releases a lock with two contenders, and write 2 queues for it again. */
     private void releaseAndRequeue() {
+        batcher.submit(List.of(releaseLock()), () -> losses++);
+        time.advance(1);
+        assertThat(batcher.queueSize()).isEqualTo(1);
+    }
+
+    /** Write 1 releases a lock with two contenders. Returns write 2, which queues for the lock again. */
+    private CommandEnvelope releaseLock() {
         SessionId session = new SessionId(1);
         Command join = new Command.Create("/q/lock-", null, CreateMode.EPHEMERAL_SEQUENTIAL, session);
         Command release = new Command.Delete(new ZnodePath("/q/lock-0000000000"), Expected.ANY);
@@ -185,13 +195,10 @@ class ProposalBatcherTest {
         state = States.write(States.write(state, session, join).next(), session, join)
                 .next();
         batcher.lead(log);
-
         batcher.submit(List.of(new CommandEnvelope(session, 1, 1, 0, Caller.ANONYMOUS, release)), () -> losses++);
         time.advance(0);
         log.complete(0);
-        batcher.submit(List.of(new CommandEnvelope(session, 1, 2, 0, Caller.ANONYMOUS, join)), () -> losses++);
-        time.advance(1);
-        assertThat(batcher.queueSize()).isEqualTo(1);
+        return new CommandEnvelope(session, 1, 2, 0, Caller.ANONYMOUS, join);
     }
 
     @Test

@@ -4,11 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.command.Command;
-import io.grove.command.CommandEnvelope;
 import io.grove.command.Expected;
 import io.grove.machine.MachineState;
+import io.grove.server.sim.SimTime;
 import io.grove.testing.States;
-import io.grove.tree.Caller;
 import io.grove.tree.CreateMode;
 import io.grove.tree.SessionId;
 import io.grove.tree.ZnodePath;
@@ -20,7 +19,8 @@ class RequeuesTest {
     private static final SessionId HOLDER = new SessionId(1);
     private static final SessionId OTHER = new SessionId(2);
 
-    private final Requeues requeues = new Requeues();
+    private final SimTime time = new SimTime();
+    private final Requeues requeues = new Requeues(time);
     private MachineState state = States.after(
             MachineState.EMPTY,
             new Command.OpenSession(10_000, new byte[0], "holder", false),
@@ -37,6 +37,7 @@ class RequeuesTest {
         "__READ__, '', false",
         "lock-, shared, false",
         "lock-, slots=3, false",
+        "block-, '', false",
         "member-, '', false"
     })
     void onlyTheContenderOfAnExclusiveLockIsARequeue(String prefix, String data, boolean isRequeue) {
@@ -44,7 +45,7 @@ class RequeuesTest {
         apply(OTHER, join(OTHER, "/q/" + prefix, data));
         apply(HOLDER, delete("/q/" + prefix + "0000000000"));
 
-        assertThat(isRequeue(HOLDER, join(HOLDER, "/q/" + prefix, data), 0)).isEqualTo(isRequeue);
+        assertThat(isRequeue(join(HOLDER, "/q/" + prefix, data), 0)).isEqualTo(isRequeue);
     }
 
     @Test
@@ -52,31 +53,53 @@ class RequeuesTest {
         apply(OTHER, join(OTHER, "/elsewhere/lock-", ""));
         handOver();
 
-        assertThat(isRequeue(OTHER, join(OTHER, "/q/lock-", ""), 0)).isFalse();
-        assertThat(isRequeue(HOLDER, join(HOLDER, "/elsewhere/lock-", ""), 0)).isFalse();
-        assertThat(isRequeue(HOLDER, States.create("/q/lock-", new byte[0]), 0)).isFalse();
-        assertThat(isRequeue(HOLDER, delete("/q/lock-0000000001"), 0)).isFalse();
-        assertThat(isRequeue(HOLDER, join(HOLDER, "lock-", ""), 0)).isFalse();
+        assertThat(isRequeue(join(OTHER, "/q/lock-", ""), 0)).isFalse();
+        assertThat(isRequeue(join(HOLDER, "/elsewhere/lock-", ""), 0)).isFalse();
+        assertThat(isRequeue(States.create("/q/lock-", new byte[0]), 0)).isFalse();
+        assertThat(isRequeue(delete("/q/lock-0000000001"), 0)).isFalse();
+        assertThat(isRequeue(join(HOLDER, "lock-", ""), 0)).isFalse();
     }
 
     @Test
     void contenderThatMayGetTheLockAtOnceIsNoRequeue() {
         handOver();
+        apply(OTHER, States.create("/q/config", new byte[0]));
         Command again = join(HOLDER, "/q/lock-", "");
-        assertThat(isRequeue(HOLDER, again, 0)).isTrue();
-        assertThat(isRequeue(HOLDER, again, 1)).isFalse();
+        assertThat(isRequeue(again, 0)).isTrue();
+        assertThat(isRequeue(again, 1)).isFalse();
 
         apply(OTHER, delete("/q/lock-0000000001"));
-        assertThat(isRequeue(HOLDER, again, 0)).isFalse();
+        assertThat(isRequeue(again, 0)).isFalse();
     }
 
     @Test
     void repeatedAttemptOnATakenLockIsNoRequeue() {
         apply(HOLDER, join(HOLDER, "/q/lock-", ""));
         apply(OTHER, join(OTHER, "/q/lock-", ""));
+        apply(HOLDER, join(HOLDER, "/q/lock-", ""));
         apply(OTHER, delete("/q/lock-0000000001"));
 
-        assertThat(isRequeue(OTHER, join(OTHER, "/q/lock-", ""), 0)).isFalse();
+        assertThat(isRequeue(join(OTHER, "/q/lock-", ""), 0)).isFalse();
+    }
+
+    @Test
+    void laterAttemptIsNoRequeue() {
+        handOver();
+
+        time.advance(Requeues.HANDOVER_MS);
+
+        assertThat(isRequeue(join(HOLDER, "/q/lock-", ""), 0)).isFalse();
+    }
+
+    /** A member sends the commands of unary calls in a session of its own. */
+    @Test
+    void releaseBelongsToTheOwnerOfTheZnodeWhoeverDeletesIt() {
+        apply(HOLDER, join(HOLDER, "/q/lock-", ""));
+        apply(OTHER, join(OTHER, "/q/lock-", ""));
+        apply(OTHER, delete("/q/lock-0000000000"));
+
+        assertThat(isRequeue(join(HOLDER, "/q/lock-", ""), 0)).isTrue();
+        assertThat(isRequeue(join(OTHER, "/q/lock-", ""), 0)).isFalse();
     }
 
     @Test
@@ -85,7 +108,7 @@ class RequeuesTest {
         apply(OTHER, join(OTHER, "/q/lock-", ""));
         apply(OTHER, delete("/q/lock-0000000001"));
 
-        assertThat(isRequeue(HOLDER, join(HOLDER, "/q/lock-", ""), 0)).isTrue();
+        assertThat(isRequeue(join(HOLDER, "/q/lock-", ""), 0)).isTrue();
     }
 
     private void handOver() {
@@ -95,16 +118,12 @@ class RequeuesTest {
     }
 
     private void apply(SessionId session, Command command) {
-        requeues.record(envelope(session, command), state.tree());
+        requeues.record(command, state.tree());
         state = States.write(state, session, command).next();
     }
 
-    private boolean isRequeue(SessionId session, Command command, int commandsInFlight) {
-        return requeues.isRequeue(envelope(session, command), state.tree(), commandsInFlight);
-    }
-
-    private static CommandEnvelope envelope(SessionId session, Command command) {
-        return new CommandEnvelope(session, 1, 1, 0, Caller.ANONYMOUS, command);
+    private boolean isRequeue(Command command, int commandsInFlight) {
+        return requeues.isRequeue(command, state.tree(), commandsInFlight);
     }
 
     private static Command join(SessionId session, String prefix, String data) {
