@@ -34,6 +34,9 @@ public final class HeapSizing {
      */
     static final long IN_USE_BYTES_PER_S = 512 << 10;
 
+    /** The consecutive seconds below that rate before the full collection. One could be a gap between bursts. */
+    private static final int QUIET_S = 3;
+
     /** A full collection runs only if at most this much heap is in use, which takes about a tenth of a second. */
     static final long COMPACTED_BYTES_MAX = 80 << 20;
 
@@ -42,6 +45,7 @@ public final class HeapSizing {
     private final Heap heap;
     private int shrinkDelaySeconds = SHRINK_DELAY_MIN_S;
     private int busySeconds;
+    private int quietSeconds;
     private long idleSeconds;
     private boolean hasShrunk;
     private boolean isCompactionDue;
@@ -63,6 +67,7 @@ public final class HeapSizing {
     void tick() {
         long allocatedBytes = heap.takeAllocatedBytes();
         busySeconds = allocatedBytes < BUSY_BYTES_PER_S ? 0 : Math.min(BUSY_S, busySeconds + 1);
+        quietSeconds = allocatedBytes < IN_USE_BYTES_PER_S ? Math.min(QUIET_S, quietSeconds + 1) : 0;
         if (busySeconds == BUSY_S) {
             if (idleSeconds >= shrinkDelaySeconds) {
                 grow();
@@ -74,12 +79,10 @@ public final class HeapSizing {
             heap.beginShrinking();
         }
         boolean endsShrinking = idleSeconds == shrinkDelaySeconds + SHRINKING_S;
-        isCompactionDue |= endsShrinking;
-        if (isCompactionDue && allocatedBytes < IN_USE_BYTES_PER_S) {
+        isCompactionDue |= endsShrinking && heap.usedBytes() <= COMPACTED_BYTES_MAX;
+        if (isCompactionDue && quietSeconds == QUIET_S) {
             isCompactionDue = false;
-            if (heap.usedBytes() <= COMPACTED_BYTES_MAX) {
-                heap.compact();
-            }
+            heap.compact();
         }
         if (endsShrinking) {
             heap.endShrinking();

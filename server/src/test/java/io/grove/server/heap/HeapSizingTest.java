@@ -82,8 +82,11 @@ class HeapSizingTest {
     @Test
     void postponesTheFullCollectionWhileClientsWrite() {
         pass(1_000, BUSY_BYTES_PER_S - 1);
+        pass(1, 0);
+        pass(1_000, BUSY_BYTES_PER_S - 1);
         assertThat(calls).containsExactly("whole", "begin", "end");
 
+        used = HeapSizing.COMPACTED_BYTES_MAX + 1; // Garbage of the light load.
         pass(1_000, 0);
         assertThat(calls).containsExactly("whole", "begin", "end", "compact");
     }
