@@ -263,23 +263,18 @@ class LauncherFlagsTest {
         assertThat(flags(Map.of(), "server")).contains("-Dsun.net.inetaddr.ttl=2", "-Dsun.net.inetaddr.negative.ttl=2");
     }
 
-    @Test
-    void membersGetAPauseTimeGoalFromJava21() throws Exception {
-        assertThat(flags(Map.of(), "server")).noneMatch(flag -> flag.contains("GCPause"));
-
-        useJava("21.0.7");
-        assertThat(flags(Map.of("GROVE_JAVA_OPTS", "-XX:+UseG1GC"), "server"))
-                .contains("-XX:MaxGCPauseMillis=10", "-XX:GCPauseIntervalMillis=3000");
+    @ParameterizedTest
+    @CsvSource({"512m,true", "4g,true", "128m,false"})
+    void youngGenerationIsLimitedUnlessTheHeapIsSmall(String heap, boolean isLimited) throws Exception {
+        assertThat(flags(Map.of("GROVE_HEAP", heap), "server").contains("-XX:MaxNewSize=128m"))
+                .isEqualTo(isLimited);
     }
 
+    /** The JVM reads this variable first, so the launcher's flag would override it. */
     @ParameterizedTest
-    @ValueSource(
-            strings = {"-XX:MaxGCPauseMillis=5000", "-XX:GCPauseIntervalMillis=5", "-XX:+UseParallelGC", "@jvm.options"
-            })
-    void membersGetNoPauseTimeGoalThatCouldConflictWithTheUsersFlags(String usersFlag) throws Exception {
-        useJava("25.0.3");
-
-        assertThat(flags(Map.of("JDK_JAVA_OPTIONS", usersFlag), "server")).noneMatch(flag -> flag.contains("GCPause"));
+    @ValueSource(strings = {"-Xmn200m", "-XX:NewSize=200m", "-XX:MaxNewSize=200m", "-XX:NewRatio=2", "@jvm.options"})
+    void userMaySizeTheYoungGeneration(String usersFlag) throws Exception {
+        assertThat(flags(Map.of("JDK_JAVA_OPTIONS", usersFlag), "server")).doesNotContain("-XX:MaxNewSize=128m");
     }
 
     /** Without {@code -XX:ThreadPriorityPolicy} the JVM ignores thread priorities. */
