@@ -35,8 +35,8 @@ final class StallMonitor implements AutoCloseable {
     /** The processors count as busy if they were idle for less than this share of a sample. */
     private static final double IDLE_MIN = 0.1;
 
-    /** A restarted member's compiler threads appear only after a while, but searching for them is expensive. */
-    private static final int SAMPLES_PER_SEARCH = 30;
+    /** The search for compiler threads is expensive. It is repeated once, when a restarted member's JVM is running. */
+    private static final int SECOND_SEARCH_SAMPLE = 5;
 
     private final ComparedSystem system;
     private final List<Pauses> pauses;
@@ -87,7 +87,7 @@ final class StallMonitor implements AutoCloseable {
     private void sample() {
         Counters before = last;
         try {
-            Compilers compilers = ++samples % SAMPLES_PER_SEARCH == 0
+            Compilers compilers = ++samples == SECOND_SEARCH_SAMPLE
                     ? Compilers.of(system)
                     : before.compilers().updated();
             last = Counters.now(compilers);
