@@ -37,8 +37,14 @@ public final class HeapSizing {
     /** The consecutive seconds below that rate before the full collection. One could be a gap between bursts. */
     private static final int QUIET_S = 3;
 
-    /** A full collection runs only if at most this much heap is in use, which takes about a tenth of a second. */
+    /** A full collection is due only if at most this much is in use after shrinking. It then takes about 0.1 s. */
     static final long COMPACTED_BYTES_MAX = 80 << 20;
+
+    /**
+     * A postponed full collection is dropped if more than this is in use. The margin allows for the garbage of light
+     * load, but not for a state that has grown so much that the pause could cause an election.
+     */
+    private static final long POSTPONED_BYTES_MAX = 2 * COMPACTED_BYTES_MAX;
 
     private static final Logger LOG = LoggerFactory.getLogger(HeapSizing.class);
 
@@ -82,7 +88,9 @@ public final class HeapSizing {
         isCompactionDue |= endsShrinking && heap.usedBytes() <= COMPACTED_BYTES_MAX;
         if (isCompactionDue && quietSeconds == QUIET_S) {
             isCompactionDue = false;
-            heap.compact();
+            if (heap.usedBytes() <= POSTPONED_BYTES_MAX) {
+                heap.compact();
+            }
         }
         if (endsShrinking) {
             heap.endShrinking();

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * does not wait. Tenants and sessions are served round-robin ({@link ProposalQueue}), so that a continuous writer does
  * not delay the others. These include the sessions of the members, which open and attach client sessions. If members
  * are far apart or disks are slow, commands wait only when the {@link PipelineDepth} is used up. While the log is idle,
- * no command waits, except for the requeue in a lock handover ({@link Requeues}).
+ * only the commands of paused sessions wait, and the requeue in a lock handover ({@link Requeues}).
  *
  * <p>The order of the log is the order of the calls to {@link ReplicatedLog#propose}, so one thread at a time makes
  * them: the executor's, or for a small entry in an idle log the submitting thread ({@link FollowUp}). An entry that
@@ -185,6 +185,7 @@ public final class ProposalBatcher {
             ZnodeTree tree = gate.tree();
             endRequeueWait();
             if (queue.isEmpty()
+                    && commandsMax > 1
                     && commands.size() == 1
                     && requeues.isRequeue(commands.get(0).command(), tree, commandsInFlight)) {
                 beginRequeueWait();

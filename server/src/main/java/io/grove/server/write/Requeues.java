@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Recognizes the second half of a lock handover: the session that has just released an exclusive lock queues for it
- * again, behind another contender. It cannot get the lock before the next release, so it loses nothing if its create
- * waits to share a log entry with that release. A busy lock then needs one entry per handover instead of two.
- * Not thread-safe.
+ * again, behind another contender. It cannot get the lock before the next release, so its create may wait to share a
+ * log entry with that release. A busy lock then needs one entry per handover instead of two. Reads that the same
+ * session sends meanwhile wait too, because a session's requests are ordered. Not thread-safe.
  */
 final class Requeues {
     /** How long a requeue waits for another command at most. */
@@ -40,17 +40,32 @@ final class Requeues {
     private final Ticker ticker;
     private final Deque<Release> releases = new ArrayDeque<>();
 
-    private record Release(SessionId holder, ZnodePath queue, long nanos) {}
+    private record Release(SessionId holder, ZnodePath queue, long nanos) {
+        /** Whether the former holder joins the same queue with this command. */
+        boolean isFollowedBy(Command.Create create) {
+            return create.mode() == CreateMode.EPHEMERAL_SEQUENTIAL
+                    && holder.equals(create.owner())
+                    && create.path().lastIndexOf('/') == queue.value().length()
+                    && create.path().startsWith(queue.value());
+        }
+    }
 
     Requeues(Ticker ticker) {
         this.ticker = ticker;
     }
 
-    /** Remembers a command that deletes the oldest contender of a lock, for which others are waiting. */
+    /** Notes a command that is about to be proposed. Each release is followed by at most one requeue. */
     void record(Command command, ZnodeTree tree) {
-        if (!(command instanceof Command.Delete delete)
-                || delete.path().isRoot()
-                || !isExclusive(delete.path().name(), null)) {
+        if (command instanceof Command.Delete delete) {
+            recordIfRelease(delete, tree);
+        } else if (command instanceof Command.Create create && !releases.isEmpty()) {
+            releases.removeIf(release -> release.isFollowedBy(create));
+        }
+    }
+
+    /** A release deletes the oldest contender of a lock, for which others are waiting. */
+    private void recordIfRelease(Command.Delete delete, ZnodeTree tree) {
+        if (delete.path().isRoot() || !isExclusive(delete.path().name(), null)) {
             return;
         }
         ZnodePath queue = delete.path().parent();
@@ -72,16 +87,14 @@ final class Requeues {
      * @param commandsInFlight the commands that may not be in the tree yet; each could remove a contender
      */
     boolean isRequeue(Command command, ZnodeTree tree, int commandsInFlight) {
-        if (!(command instanceof Command.Create create) || create.mode() != CreateMode.EPHEMERAL_SEQUENTIAL) {
+        if (!(command instanceof Command.Create create)) {
             return false;
         }
-        int slash = create.path().lastIndexOf('/');
-        String parent = create.path().substring(0, Math.max(0, slash));
         for (Release release : releases) {
-            if (release.holder().equals(create.owner())
-                    && release.queue().value().equals(parent)
+            if (release.isFollowedBy(create)
                     && ticker.nanos() - release.nanos() < TimeUnit.MILLISECONDS.toNanos(HANDOVER_MS)) {
-                String name = create.path().substring(slash + 1) + "0".repeat(QueueEntry.DIGITS);
+                String name =
+                        create.path().substring(create.path().lastIndexOf('/') + 1) + "0".repeat(QueueEntry.DIGITS);
                 return isExclusive(name, create.data())
                         && firstContenders(release.queue(), tree).size() > commandsInFlight;
             }

@@ -92,6 +92,15 @@ class HeapSizingTest {
     }
 
     @Test
+    void dropsAPostponedFullCollectionIfTheStateHasGrown() {
+        pass(1_000, BUSY_BYTES_PER_S - 1);
+        used = 1 << 30;
+        pass(1_000, 0);
+
+        assertThat(calls).containsExactly("whole", "begin", "end");
+    }
+
+    @Test
     void loadCancelsAPostponedFullCollection() {
         pass(1_000, BUSY_BYTES_PER_S - 1);
         pass(10, BUSY_BYTES_PER_S);

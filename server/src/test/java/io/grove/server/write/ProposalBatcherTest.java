@@ -165,18 +165,36 @@ class ProposalBatcherTest {
     }
 
     @Test
-    void requeueNeverDelaysACommandThatIsQueuedOrArrivesWithIt() {
+    void requeueNeverDelaysACommandThatIsQueued() {
         CommandEnvelope requeue = releaseLock();
 
         batcher.submit(List.of(write(3, 0)), () -> losses++);
         batcher.submit(List.of(requeue), () -> losses++);
         time.advance(0);
-        assertThat(log.batches).hasSize(2);
 
-        log.complete(1);
-        batcher.submit(List.of(requeue, write(4, 0)), () -> losses++);
+        assertThat(log.batches).hasSize(2);
+    }
+
+    @Test
+    void requeueNeverDelaysACommandThatArrivesWithIt() {
+        batcher.submit(List.of(releaseLock(), write(3, 0)), () -> losses++);
         time.advance(0);
-        assertThat(log.batches).hasSize(3);
+
+        assertThat(log.batches).hasSize(2);
+    }
+
+    @Test
+    void requeueNeverDelaysASessionWhosePauseEnds() {
+        CommandEnvelope requeue = releaseLock();
+        batcher.pause(new WritePause(new SessionId(7), 2));
+        add(3, 0);
+        batcher.submit(List.of(requeue), () -> losses++);
+        time.advance(1);
+        assertThat(log.batches).hasSize(1);
+
+        time.advance(1);
+
+        assertThat(log.numbers()).last().isEqualTo(List.of(2L, 3L));
     }
 
     private void releaseAndRequeue() {

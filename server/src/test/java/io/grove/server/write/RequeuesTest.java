@@ -55,7 +55,8 @@ class RequeuesTest {
 
         assertThat(isRequeue(join(OTHER, "/q/lock-", ""), 0)).isFalse();
         assertThat(isRequeue(join(HOLDER, "/elsewhere/lock-", ""), 0)).isFalse();
-        assertThat(isRequeue(States.create("/q/lock-", new byte[0]), 0)).isFalse();
+        assertThat(isRequeue(new Command.Create("/q/lock-", null, CreateMode.EPHEMERAL, HOLDER), 0))
+                .isFalse();
         assertThat(isRequeue(delete("/q/lock-0000000001"), 0)).isFalse();
         assertThat(isRequeue(join(HOLDER, "lock-", ""), 0)).isFalse();
     }
@@ -80,6 +81,36 @@ class RequeuesTest {
         apply(OTHER, delete("/q/lock-0000000001"));
 
         assertThat(isRequeue(join(OTHER, "/q/lock-", ""), 0)).isFalse();
+    }
+
+    @Test
+    void onlyTheFirstAttemptAfterAReleaseIsARequeue() {
+        handOver();
+        apply(HOLDER, join(HOLDER, "/q/lock-", ""));
+        apply(HOLDER, delete("/q/lock-0000000002"));
+
+        assertThat(isRequeue(join(HOLDER, "/q/lock-", ""), 0)).isFalse();
+    }
+
+    @Test
+    void releaseWithoutAWaiterIsNoHandover() {
+        apply(HOLDER, join(HOLDER, "/q/lock-", ""));
+        apply(HOLDER, delete("/q/lock-0000000000"));
+        apply(OTHER, join(OTHER, "/q/lock-", ""));
+
+        assertThat(isRequeue(join(HOLDER, "/q/lock-", ""), 0)).isFalse();
+    }
+
+    @Test
+    void remembersOnlyTheLatestReleases() {
+        handOver();
+        for (int i = 0; i < 3; i++) {
+            apply(OTHER, join(OTHER, "/elsewhere/lock-", ""));
+        }
+        apply(OTHER, delete("/elsewhere/lock-0000000000"));
+        apply(OTHER, delete("/elsewhere/lock-0000000001"));
+
+        assertThat(isRequeue(join(HOLDER, "/q/lock-", ""), 0)).isFalse();
     }
 
     @Test
