@@ -19,7 +19,7 @@
 
   <modules>
     <module>api</module>
-    <module>deploy/test-log</module>
+    <module>deploy/tests/test-log</module>
     <module>ratis-statemachine</module>
     <module>server</module>
     <module>client</module>
@@ -33,7 +33,7 @@
     <module>deploy/openapi</module>
     <module>deploy</module>
     <module>deploy/bench</module>
-    <module>deploy/system-tests</module>
+    <module>deploy/tests/system-tests</module>
   </modules>
 
   <!-- Every version of everything, once. A comment says why a pin is not the newest. -->
@@ -692,7 +692,7 @@
             <java>
               <includes>
                 <include>src/*/java/**/*.java</include>
-                <!-- For the root project: the single-file programs, which deploy/system-tests compiles. -->
+                <!-- For the root project: the single-file programs, which deploy/tests/system-tests compiles. -->
                 <include>deploy/**/*.java</include>
                 <include>client/examples/**/*.java</include>
                 <include>client/versions/*.java</include>

@@ -60,7 +60,9 @@
         <include>client/scenarios/*.py</include>
         <include>client/typescript/example/*.ts</include>
         <include>deploy/*/README.md</include>
+        <include>deploy/README.md</include>
         <include>deploy/chaos/holders/README.md</include>
+        <include>deploy/tests/site/README.md</include>
         <include>deploy/helm/grove/values.yaml</include>
         <include>deploy/kubernetes/**</include>
       </includes>

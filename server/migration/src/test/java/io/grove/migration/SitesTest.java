@@ -17,11 +17,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Parses configurations like those of common distributions. {@code deploy/zookeeper/check-sites} runs real servers with
- * the same files.
+ * Parses configurations like those of common distributions. {@code deploy/tests/zookeeper/check-sites} runs real
+ * servers with the same files.
  */
 final class SitesTest {
-    private static final Path SITES = Path.of("../../deploy/zookeeper/sites");
+    private static final Path SITES = Path.of("../../deploy/tests/zookeeper/sites");
 
     @TempDir
     private Path directory;

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Imports from a real ZooKeeper that requires TLS and SASL. deploy/zookeeper/check-sasl covers Kerberos. */
+/** Imports from a real ZooKeeper that requires TLS and SASL. deploy/tests/zookeeper/check-sasl covers Kerberos. */
 @Tag("ensemble")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class SecuredImportTest {
