@@ -18,6 +18,7 @@
   </licenses>
 
   <modules>
+    <module>deploy/tests/style</module>
     <module>api</module>
     <module>deploy/tests/test-log</module>
     <module>ratis-statemachine</module>
@@ -230,6 +231,12 @@
         <groupId>io.grove</groupId>
         <artifactId>grove-test</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.grove</groupId>
+        <artifactId>grove-style</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>io.grove</groupId>
@@ -688,25 +695,6 @@
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
           <version>3.11.0</version>
-          <configuration>
-            <java>
-              <includes>
-                <include>src/*/java/**/*.java</include>
-                <!-- For the root project: the single-file programs, which deploy/tests/system-tests compiles. -->
-                <include>deploy/**/*.java</include>
-                <include>client/examples/**/*.java</include>
-                <include>client/versions/*.java</include>
-              </includes>
-              <excludes>
-                <exclude>deploy/**/src/**</exclude>
-                <exclude>**/target/**</exclude>
-              </excludes>
-              <palantirJavaFormat>
-                <version>${palantir-java-format.version}</version>
-              </palantirJavaFormat>
-              <formatAnnotations/>
-            </java>
-          </configuration>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -798,6 +786,24 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
+        <!-- The root project checks the files of all modules, so that a format error fails the build at its start. -->
+        <inherited>false</inherited>
+        <configuration>
+          <java>
+            <includes>
+              <include>**/*.java</include>
+            </includes>
+            <excludes>
+              <exclude>**/target/**</exclude>
+              <exclude>**/node_modules/**</exclude>
+              <exclude>.git/**</exclude>
+            </excludes>
+            <palantirJavaFormat>
+              <version>${palantir-java-format.version}</version>
+            </palantirJavaFormat>
+            <formatAnnotations/>
+          </java>
+        </configuration>
         <executions>
           <execution>
             <id>format</id>

@@ -3,6 +3,7 @@ package io.grove.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.grove.style.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ class CiRunTest {
     @BeforeEach
     void createRepository() throws IOException {
         Files.createDirectories(checkout.resolve(".ci/stages"));
-        Files.copy(TidyTest.ROOT.resolve(".ci/run"), checkout.resolve(".ci/run"));
+        Files.copy(Repository.ROOT.resolve(".ci/run"), checkout.resolve(".ci/run"));
         Files.writeString(checkout.resolve(".gitignore"), "target/\n");
         Files.writeString(checkout.resolve(".ci/table"), "");
     }
@@ -162,16 +163,16 @@ class CiRunTest {
 
     @Test
     void theTableAndThePageListExactlyTheScripts() throws IOException {
-        List<String> names = TidyTest.read(TidyTest.ROOT.resolve(".ci/table"))
+        List<String> names = Repository.read(Repository.ROOT.resolve(".ci/table"))
                 .lines()
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .map(line -> line.substring(0, line.indexOf(' ')))
                 .toList();
-        try (Stream<Path> scripts = Files.list(TidyTest.ROOT.resolve(".ci/stages"))) {
+        try (Stream<Path> scripts = Files.list(Repository.ROOT.resolve(".ci/stages"))) {
             assertThat(scripts.map(script -> script.getFileName().toString()))
                     .containsExactlyInAnyOrderElementsOf(names);
         }
-        assertThat(TidyTest.read(TidyTest.ROOT.resolve("docs/internals/testing.md")))
+        assertThat(Repository.read(Repository.ROOT.resolve("docs/internals/testing.md")))
                 .contains(names.stream().map(name -> "`" + name + "`").toList());
     }
 

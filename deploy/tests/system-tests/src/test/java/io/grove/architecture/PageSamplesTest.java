@@ -3,6 +3,7 @@ package io.grove.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.Grove;
+import io.grove.style.Repository;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.net.URI;
@@ -25,8 +26,8 @@ class PageSamplesTest {
 
     @Test
     void programsCompile(@TempDir Path directory) throws IOException {
-        String pages = Files.readString(TidyTest.ROOT.resolve("docs/develop/java-client.md"))
-                + Files.readString(TidyTest.ROOT.resolve("docs/develop/recipes.md"));
+        String pages = Files.readString(Repository.ROOT.resolve("docs/develop/java-client.md"))
+                + Files.readString(Repository.ROOT.resolve("docs/develop/recipes.md"));
         Matcher program = PROGRAM.matcher(pages);
         int programs = 0;
         while (program.find()) {

@@ -2,6 +2,7 @@ package io.grove.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.style.Repository;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Locale;
@@ -40,13 +41,13 @@ class PortabilityTest {
     /** Flux and Git for Windows do not check out symbolic links. */
     @Test
     void thereAreNoSymbolicLinks() {
-        assertThat(TidyTest.FILES).filteredOn(Files::isSymbolicLink).isEmpty();
+        assertThat(Repository.FILES).filteredOn(Files::isSymbolicLink).isEmpty();
     }
 
     @Test
     void fileNamesAreValidOnWindowsAndDifferInMoreThanCase() {
-        List<String> names = TidyTest.FILES.stream()
-                .map(file -> TidyTest.ROOT.relativize(file).toString().toLowerCase(Locale.ROOT))
+        List<String> names = Repository.FILES.stream()
+                .map(file -> Repository.ROOT.relativize(file).toString().toLowerCase(Locale.ROOT))
                 .toList();
 
         assertThat(names).doesNotHaveDuplicates();
@@ -65,7 +66,7 @@ class PortabilityTest {
     void scriptsUseOnlyWhatMacOsHas(String script) {
         Pattern missing = Pattern.compile(String.join("|", NEWER_THAN_BASH_3) + "|" + String.join("|", GNU_ONLY));
 
-        assertThat(TidyTest.read(TidyTest.ROOT.resolve(script)).lines())
+        assertThat(Repository.read(Repository.ROOT.resolve(script)).lines())
                 .filteredOn(line -> !line.strip().startsWith("#"))
                 .filteredOn(missing.asPredicate())
                 .isEmpty();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.deploy.chaos.ChaosMain;
 import io.grove.tools.GroveMain;
+import io.grove.style.Repository;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class ReleasedSurfaceTest {
     private static final Path RELEASED =
-            TidyTest.ROOT.resolve("deploy/tests/system-tests/src/test/resources/released.txt");
+            Repository.ROOT.resolve("deploy/tests/system-tests/src/test/resources/released.txt");
     private static final Path UNRELEASED = RELEASED.resolveSibling("unreleased.txt");
 
     /**
@@ -120,7 +121,7 @@ class ReleasedSurfaceTest {
     }
 
     private static String page(String name) {
-        return read(TidyTest.ROOT.resolve("docs").resolve(name));
+        return read(Repository.ROOT.resolve("docs").resolve(name));
     }
 
     private static SortedSet<String> lines(Path list) {

@@ -7,6 +7,7 @@ import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.properties.HasModifiers;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.grove.style.Repository;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -55,7 +56,7 @@ final class Surface {
         for (JavaClass type : new ClassFileImporter()
                 .withImportOption(location -> location.matches(API))
                 .importPaths(MODULES.stream()
-                        .map(module -> TidyTest.ROOT.resolve(module + "/target/classes"))
+                        .map(module -> Repository.ROOT.resolve(module + "/target/classes"))
                         .toList())) {
             if (isVisible(type)) {
                 addType(type);

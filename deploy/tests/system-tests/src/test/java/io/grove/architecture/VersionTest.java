@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.tools.GroveMain;
+import io.grove.style.Repository;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -12,7 +13,7 @@ class VersionTest {
     @Test
     void everyVersionMatchesRootPom() throws Exception {
         Process check = new ProcessBuilder("bash", "deploy/release/version")
-                .directory(TidyTest.ROOT.toFile())
+                .directory(Repository.ROOT.toFile())
                 .redirectErrorStream(true)
                 .start();
 

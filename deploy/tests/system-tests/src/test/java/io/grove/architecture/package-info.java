@@ -1,2 +1,2 @@
-/** Rules for the whole code base: allowed dependencies and file style. */
+/** Rules for the whole code base: allowed dependencies, the public surface, and the scripts of CI. */
 package io.grove.architecture;

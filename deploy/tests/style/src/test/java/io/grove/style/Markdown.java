@@ -1,4 +1,4 @@
-package io.grove.architecture;
+package io.grove.style;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ public final class Markdown {
     /** Reads a page. */
     public Markdown(Path file) {
         this.file = file;
-        this.unfenced = FENCED.matcher(TidyTest.read(file)).replaceAll("");
+        this.unfenced = FENCED.matcher(Repository.read(file)).replaceAll("");
     }
 
     int titles() {
@@ -43,7 +43,7 @@ public final class Markdown {
 
     /** The page's code blocks and inline code spans. */
     List<String> code() {
-        return Stream.of(FENCED.matcher(TidyTest.read(file)), INLINE_CODE.matcher(unfenced))
+        return Stream.of(FENCED.matcher(Repository.read(file)), INLINE_CODE.matcher(unfenced))
                 .flatMap(Matcher::results)
                 .map(MatchResult::group)
                 .toList();

@@ -1,4 +1,4 @@
-package io.grove.architecture;
+package io.grove.style;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  */
 class DocsTest {
 
-    private static final Path DOCS = TidyTest.ROOT.resolve("docs");
+    private static final Path DOCS = Repository.ROOT.resolve("docs");
     private static final Path INDEX = DOCS.resolve("README.md");
 
     /** A page reference in a comment, message or alert: a path from the repository root, with an optional anchor. */
@@ -44,8 +44,8 @@ class DocsTest {
     @Test
     void mentionedPagesExist() throws IOException {
         List<String> dead = new ArrayList<>();
-        for (Path file : TidyTest.FILES) {
-            String path = TidyTest.ROOT.relativize(file).toString();
+        for (Path file : Repository.FILES) {
+            String path = Repository.ROOT.relativize(file).toString();
             if (Files.isRegularFile(file) && !GENERATED.matcher(path).find()) {
                 MENTION.matcher(Files.readString(file, ISO_8859_1))
                         .results()
@@ -61,15 +61,15 @@ class DocsTest {
     @Test
     void classesThatInternalPagesNameExist() {
         Set<String> known = new HashSet<>();
-        for (Path file : TidyTest.FILES) {
+        for (Path file : Repository.FILES) {
             if (file.toString().endsWith(".java")) {
-                String code = SourceText.codeOnly(TidyTest.read(file));
+                String code = SourceText.codeOnly(Repository.read(file));
                 CLASS_NAME.matcher(code).results().map(MatchResult::group).forEach(known::add);
             }
         }
         List<Path> pages = new ArrayList<>(pagesBelow(DOCS.resolve("internals")));
         pages.remove(DOCS.resolve("internals/ratis.md"));
-        pages.add(TidyTest.ROOT.resolve("CONTRIBUTING.md"));
+        pages.add(Repository.ROOT.resolve("CONTRIBUTING.md"));
         List<String> unknown = new ArrayList<>();
         for (Path page : pages) {
             new Markdown(page)
@@ -84,17 +84,17 @@ class DocsTest {
 
     @Test
     void filesThatContributingNamesAreInTheirPackages() {
-        assertThat(new Markdown(TidyTest.ROOT.resolve("CONTRIBUTING.md")).code())
+        assertThat(new Markdown(Repository.ROOT.resolve("CONTRIBUTING.md")).code())
                 .filteredOn(code -> code.matches("`([a-z]+/)+[A-Z]\\w+`"))
                 .isNotEmpty()
                 .map(code -> code.replace("`", "") + ".java")
-                .filteredOn(name -> TidyTest.FILES.stream().noneMatch(file -> file.endsWith(name)))
+                .filteredOn(name -> Repository.FILES.stream().noneMatch(file -> file.endsWith(name)))
                 .as("name the package in which the class is now")
                 .isEmpty();
     }
 
     private static List<Path> pagesBelow(Path directory) {
-        return TidyTest.FILES.stream()
+        return Repository.FILES.stream()
                 .filter(file -> file.startsWith(directory) && file.toString().endsWith(".md"))
                 .toList();
     }

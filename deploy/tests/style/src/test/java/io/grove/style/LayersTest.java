@@ -1,4 +1,4 @@
-package io.grove.architecture;
+package io.grove.style;
 
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,7 +26,7 @@ class LayersTest {
     private static final Pattern NAMED_TEST = Pattern.compile("`(\\w+(Test|IT))`");
     private static final Pattern TEST_CLASS = Pattern.compile("(?<![*\\w])[A-Z][a-z]\\w*(Test|IT)\\b");
 
-    private static final List<Source> SOURCES = TidyTest.FILES.stream()
+    private static final List<Source> SOURCES = Repository.FILES.stream()
             .filter(file -> file.toString().matches(".*/src/test/java/.*\\.java"))
             .map(Source::of)
             .toList();
@@ -34,7 +34,7 @@ class LayersTest {
     /** A file of test code, and the tags of its class. */
     private record Source(Path file, String name, List<String> tags, String code) {
         static Source of(Path file) {
-            String text = TidyTest.read(file);
+            String text = Repository.read(file);
             return new Source(
                     file,
                     file.getFileName().toString().replace(".java", ""),
@@ -56,7 +56,7 @@ class LayersTest {
 
         @Override
         public String toString() {
-            return TidyTest.ROOT.relativize(file).toString();
+            return Repository.ROOT.relativize(file).toString();
         }
     }
 
@@ -118,9 +118,9 @@ class LayersTest {
 
     @Test
     void ciStagesRunEachLongTestAndNameOnlyExistingTests() {
-        List<String> named = TidyTest.FILES.stream()
-                .filter(file -> file.startsWith(TidyTest.ROOT.resolve(".ci/stages")))
-                .flatMap(file -> TEST_CLASS.matcher(TidyTest.read(file)).results())
+        List<String> named = Repository.FILES.stream()
+                .filter(file -> file.startsWith(Repository.ROOT.resolve(".ci/stages")))
+                .flatMap(file -> TEST_CLASS.matcher(Repository.read(file)).results())
                 .map(MatchResult::group)
                 .toList();
         assertThat(named).isSubsetOf(SOURCES.stream().map(Source::name).toList());
@@ -147,7 +147,7 @@ class LayersTest {
 
     /** The rows of the first table on the guarantees page. */
     private static Stream<String> promises() {
-        return TidyTest.read(TidyTest.ROOT.resolve("docs/reference/guarantees.md"))
+        return Repository.read(Repository.ROOT.resolve("docs/reference/guarantees.md"))
                 .lines()
                 .dropWhile(line -> !line.startsWith("|---"))
                 .skip(1)

@@ -1,4 +1,4 @@
-package io.grove.architecture;
+package io.grove.style;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,17 +1,10 @@
-package io.grove.architecture;
+package io.grove.style;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.FileVisitResult;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,10 +16,6 @@ class TidyTest {
     private static final int TEST_FILE_LINES_MAX = 600;
     private static final int FUNCTION_LINES_MAX = 60;
     private static final int COLUMNS_MAX = 120;
-
-    private static final Set<String> SKIPPED_DIRECTORIES = Set.of("target", ".git", "node_modules", ".idea");
-    static final Path ROOT = repositoryRoot();
-    static final List<Path> FILES = filesOf(ROOT);
 
     private static final String NOWHERE = "";
     private static final String MEASURING =
@@ -66,7 +55,7 @@ class TidyTest {
             Pattern.compile("(?m)^public\\s+(?:[a-z-]+\\s+)*(?:class|interface|record|enum|@interface)\\s+(\\w+)");
 
     /**
-     * Only test files have a length limit. Main code has a limit on parameters instead, in {@link ArchitectureTest}.
+     * Only test files have a length limit. Main code has a limit on parameters instead, in {@code ArchitectureTest}.
      */
     @Test
     void testFilesAreShort() {
@@ -190,7 +179,7 @@ class TidyTest {
 
     @Test
     void protosAreKnownToBuf() {
-        String config = read(ROOT.resolve("buf.yaml"));
+        String config = Repository.read(Repository.ROOT.resolve("buf.yaml"));
         report(
                 "add its directory to modules in buf.yaml",
                 problems -> forEach(".proto", (path, text) -> {
@@ -218,7 +207,7 @@ class TidyTest {
         report(
                 "repair the page",
                 problems -> forEach(".md", (path, text) -> {
-                    Markdown page = new Markdown(ROOT.resolve(path));
+                    Markdown page = new Markdown(Repository.ROOT.resolve(path));
                     if (page.titles() != 1) {
                         problems.add("%s: %d titles (#), must be 1".formatted(path, page.titles()));
                     }
@@ -228,7 +217,7 @@ class TidyTest {
 
     @Test
     void theseChecksSeeTheRepository() {
-        assertThat(FILES).hasSizeGreaterThan(30);
+        assertThat(Repository.FILES).hasSizeGreaterThan(30);
     }
 
     // ---- Plumbing ----
@@ -248,54 +237,15 @@ class TidyTest {
     }
 
     private static void forEach(String suffixes, FileCheck check) {
-        for (Path file : FILES) {
-            String path = ROOT.relativize(file).toString();
+        for (Path file : Repository.FILES) {
+            String path = Repository.ROOT.relativize(file).toString();
             if (Stream.of(suffixes.split(" ")).anyMatch(path::endsWith)) {
-                check.look(path, read(file));
+                check.look(path, Repository.read(file));
             }
         }
     }
 
     private static int lineAt(String text, int offset) {
         return (int) text.substring(0, offset).chars().filter(c -> c == '\n').count() + 1;
-    }
-
-    static String read(Path file) {
-        try {
-            return Files.readString(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static Path repositoryRoot() {
-        Path directory = Path.of("").toAbsolutePath();
-        while (!Files.isDirectory(directory.resolve(".mvn"))) {
-            directory = directory.getParent();
-        }
-        return directory;
-    }
-
-    private static List<Path> filesOf(Path root) {
-        List<Path> files = new ArrayList<>();
-        try {
-            Files.walkFileTree(root, new SimpleFileVisitor<>() {
-                @Override
-                public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
-                    boolean skip =
-                            SKIPPED_DIRECTORIES.contains(directory.getFileName().toString());
-                    return skip ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
-                }
-
-                @Override
-                public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                    files.add(file);
-                    return FileVisitResult.CONTINUE;
-                }
-            });
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return files;
     }
 }

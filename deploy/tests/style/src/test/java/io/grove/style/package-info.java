@@ -1,0 +1,2 @@
+/** Rules for the text of sources and pages, which need no compiled code. */
+package io.grove.style;
