@@ -6,7 +6,7 @@
 
   <groupId>io.grove</groupId>
   <artifactId>grove</artifactId>
-  <version>0.2.0-SNAPSHOT</version>
+  <version>0.3.0</version>
   <packaging>pom</packaging>
   <name>Grove</name>
   <description>A replicated coordination service over Raft, served over gRPC.</description>

@@ -7,7 +7,7 @@
   <parent>
     <groupId>io.grove</groupId>
     <artifactId>grove</artifactId>
-    <version>0.2.0-SNAPSHOT</version>
+    <version>0.3.0</version>
   </parent>
 
   <artifactId>grove-ratis-statemachine</artifactId>

@@ -20,4 +20,4 @@ configMapGenerator:
 images:
   # Where your image is: kustomize edit set image grove=YOUR_REGISTRY/grove:TAG
   - name: grove
-    newTag: 0.2.0-SNAPSHOT
+    newTag: 0.3.0

@@ -52,7 +52,7 @@ spec:
               app.kubernetes.io/name: grove
       containers:
         - name: grove
-          image: grove:0.2.0-SNAPSHOT
+          image: grove:0.3.0
           imagePullPolicy: IfNotPresent
           command:
             - /bin/bash
