@@ -15,10 +15,6 @@
   <name>Grove :: deploy :: style</name>
   <description>The gates that read only sources and pages. This module comes first, so that they fail early.</description>
 
-  <properties>
-    <test.forks>1</test.forks>
-  </properties>
-
   <build>
     <!-- This copies nothing, but creates target/classes. The compiler of the tests warns where that folder is missing. -->
     <resources>

@@ -3,8 +3,8 @@ package io.grove.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.deploy.chaos.ChaosMain;
-import io.grove.tools.GroveMain;
 import io.grove.style.Repository;
+import io.grove.tools.GroveMain;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

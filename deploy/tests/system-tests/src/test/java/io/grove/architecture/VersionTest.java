@@ -3,8 +3,8 @@ package io.grove.architecture;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grove.tools.GroveMain;
 import io.grove.style.Repository;
+import io.grove.tools.GroveMain;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
