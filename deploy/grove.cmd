@@ -1,7 +1,7 @@
 @echo off
-rem Grove's launcher for Windows, for development only. It reads JAVA_HOME, GROVE_HEAP, GROVE_JAVA_OPTS and
-rem GROVE_SERVER_JAVA_OPTS, as the script "grove" does. In a source checkout, it runs the distribution that Maven has built.
-rem Variables are expanded outside of parentheses, because paths such as "Program Files (x86)" would close them.
+rem Grove's launcher for Windows, for development only. Like the script "grove", it reads JAVA_HOME, GROVE_HEAP,
+rem GROVE_JAVA_OPTS and GROVE_SERVER_JAVA_OPTS. In a source checkout, it runs the distribution that Maven has built.
+rem This file avoids parenthesized blocks, because an expanded path such as "Program Files (x86)" would end the block.
 setlocal DisableDelayedExpansion
 set "GROVE_LAUNCHER=%~f0"
 for %%d in ("%~dp0..") do set "_grove_home=%%~fd"
@@ -16,7 +16,7 @@ exit /b 2
 :find_java
 set "_grove_java=java.exe"
 if defined JAVA_HOME set "_grove_java=%JAVA_HOME:"=%\bin\java.exe"
-rem This prints a line such as: openjdk full version "17.0.15+6". It is quick, because it starts no JVM.
+rem "java -fullversion" is fast, because it starts no JVM. It prints a line such as: openjdk full version "17.0.15+6"
 set "_grove_version=0"
 for /f "tokens=2-4" %%a in ('call "%_grove_java%" -fullversion 2^>^&1') do if "%%a"=="full" set "_grove_version=%%~c"
 for /f "delims=.+-" %%a in ("%_grove_version%") do if %%a GEQ 17 goto run
@@ -29,7 +29,7 @@ set _grove_flags="-Dlogback.configurationFile=%_grove_home%\conf\logback-client.
 rem WindowsJvm.java adds the same flags for the members of "grove up".
 if "%~1"=="server" set _grove_flags=-XX:+ExitOnOutOfMemoryError ^
   "-Dlogback.configurationFile=%_grove_home%\conf\logback.xml" %GROVE_JAVA_OPTS% %GROVE_SERVER_JAVA_OPTS%
-rem WindowsArguments.java uses this to detect characters that Java has replaced.
+rem WindowsArguments.java compares this variable with the arguments, to detect characters that Java could not decode.
 set GROVE_COMMAND_LINE=%*
 "%_grove_java%" -XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow ^
   --enable-native-access=ALL-UNNAMED --enable-final-field-mutation=ALL-UNNAMED -XX:TieredStopAtLevel=1 ^

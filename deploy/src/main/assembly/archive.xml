@@ -1,7 +1,7 @@
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0"
           xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
           xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 http://maven.apache.org/xsd/assembly-2.2.0.xsd">
-  <!-- target/grove-<version>.tar.gz: the directory, packed. -->
+  <!-- Packs the distribution directory that directory.xml describes into target/grove-<version>.tar.gz. -->
   <id>archive</id>
   <formats>
     <format>tar.gz</format>

@@ -1,7 +1,7 @@
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0"
           xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
           xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 http://maven.apache.org/xsd/assembly-2.2.0.xsd">
-  <!-- target/grove-<version>: what is installed, as a directory that tests start as it is. -->
+  <!-- Assembles the unpacked distribution in target/grove-<version>. Tests run Grove directly from this directory. -->
   <id>directory</id>
   <formats>
     <format>dir</format>
@@ -42,7 +42,7 @@
         <include>CHANGELOG.md</include>
         <include>CONTRIBUTING.md</include>
         <include>SECURITY.md</include>
-        <!-- What the manual links to, at the same relative paths as in the source. -->
+        <!-- The manual links to these files, so they keep the same relative paths as in the source tree. -->
         <include>api/src/main/proto/**</include>
         <include>client/*/README.md</include>
         <include>client/examples/*/*.java</include>

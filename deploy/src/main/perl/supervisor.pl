@@ -1,15 +1,18 @@
-# The process of `grove lock`, `grove elect` and `grove watch --exec`. The launcher becomes this program.
+# The supervisor of `grove lock`, `grove elect` and `grove watch --exec`. For these commands, the launcher replaces
+# itself with this script.
 #
-# A Java VM can't hand on what it was started with: it closes descriptors, decodes arguments, raises limits and takes
-# signals for itself. So this process keeps all of that, and runs the VM as a child that ignores signals. The VM holds
-# the session and decides when a program runs; this process starts the program, and passes signals to it.
+# The user's program must inherit the process state that the command was started with. A JVM cannot pass that state on:
+# it closes file descriptors, decodes arguments, raises resource limits and installs signal handlers. This process
+# therefore keeps the state, and runs the JVM as a child that ignores signals. The JVM holds the Grove session and
+# decides when the program runs. This process starts the program and forwards signals to it.
 #
 # Arguments: FILE CLOSED COUNT VM... ARGUMENTS...
-#   FILE    the environment of the user, with a NUL after each entry
-#   CLOSED  the digits of the standard descriptors that the user has closed
-#   COUNT   the number of the words that start the VM; the user's arguments follow them
+#   FILE    a file with the user's environment, in which each entry ends with a NUL byte
+#   CLOSED  the standard file descriptors that the user has closed, as digits: "02" means stdin and stderr
+#   COUNT   the number of words in VM, which is the JVM's command line; the remaining ARGUMENTS are the user's
 #
-# Supervisor.java describes the messages. Only modules of Debian's perl-base are used.
+# Supervisor.java describes the messages between this process and the JVM. This script may use only the modules of
+# Debian's perl-base package.
 use strict;
 use warnings;
 use Config;
@@ -19,7 +22,7 @@ use POSIX qw(SIG_SETMASK WNOHANG WUNTRACED WIFSTOPPED);
 my ($environment_file, $closed, $count, @arguments) = @ARGV;
 my @vm_words = splice @arguments, 0, $count;
 
-# The names are in the order of their numbers, and second names follow.
+# Perl lists the signal names in numerical order, so a signal's number is its index. Aliases come at the end.
 my @name_of = split ' ', $Config{sig_name};
 my %number_of;
 @number_of{@name_of} = split ' ', $Config{sig_num};
@@ -29,10 +32,12 @@ my $stops = qr/^(?:TSTP|TTIN|TTOU)$/;
 my $harmless = qr/$stops|^(?:CONT|WINCH|URG|INFO)$/;
 my $dumps_core = qr/^(?:QUIT|ILL|TRAP|ABRT|BUS|FPE|SEGV|XCPU|XFSZ|SYS)$/;
 
-# `timeout` and systemd signal this process first, and the other processes a moment later.
+# The seconds to wait before forwarding a signal. `timeout` and systemd signal this process first and the other
+# processes a moment later, and the program must not receive the signal twice.
 my $SIGNAL_DELAY = 0.05;
 
-# Perl runs a handler between two operations, so it misses a signal that comes just before it waits.
+# The longest wait in select, in seconds. Perl runs signal handlers only between operations, so a signal that arrives
+# just before select is not handled until select returns.
 my $WAIT_MAX = 0.5;
 
 my $all_signals = POSIX::SigSet->new;
@@ -45,10 +50,10 @@ my ($vm, $from_vm, $to_vm, $unread);
 my ($witness, $from_witness, $to_witness);
 my ($has_job, $program, $is_program_stopped, $to_program, $input);
 
-my @arrivals;       # [name, time] of the signals that are not passed on yet
-my %group_until;    # the last time at which a signal of this name is known to have reached the process group
-my $asked_stop;     # the signal by which this process stops as soon as the program has stopped
-my $fatal = 0;      # the number of the signal that explains an exit code above 128
+my @arrivals;       # [name, arrival time] of each signal that has not been forwarded yet
+my %group_until;    # for each signal name, when the signal was last seen to have reached the whole process group
+my $asked_stop;     # a received stop signal such as TSTP, which this process obeys once the program has stopped
+my $fatal = 0;      # the number of the signal that killed the program, or that arrived while no program ran
 
 sub fail {
     my ($message) = @_;
@@ -77,7 +82,7 @@ sub tell_vm {
     return;
 }
 
-# Runs this code in a new process, which begins with all signals blocked. Returns its id, or nothing.
+# Forks, and runs $code in the child with all signals blocked. Returns the child's PID, or undef if the fork failed.
 sub spawn {
     my ($code) = @_;
     my $mask = POSIX::SigSet->new;
@@ -88,7 +93,8 @@ sub spawn {
     return $pid;
 }
 
-# Becomes this program, or returns the exit code of a shell.
+# Replaces this process with the given command. If that fails, returns the exit code that a shell would use: 127 if the
+# command was not found, and otherwise 126.
 sub become {
     my @words = @_;
     local $SIG{__WARN__} = sub { };
@@ -104,19 +110,20 @@ sub read_environment {
     return split /\0/, $entries // '';
 }
 
-# ---- the Java VM ----------------------------------------------------------------------------------------------------
+# ---- the JVM --------------------------------------------------------------------------------------------------------
 
 sub start_vm {
     ($from_vm, my $requests) = new_pipe();
     (my $reports, $to_vm) = new_pipe();
     $unread = '';
     $vm = spawn(sub {
-        # On Linux the VM can suspend its threads by another signal than USR2.
+        # The JVM suspends its threads with SIGUSR2. On Linux, make it use a real-time signal instead, so that SIGUSR2
+        # can be ignored like the other signals.
         local @SIG{@signals} = ('IGNORE') x @signals;
         local $ENV{_JAVA_SR_SIGNUM} = $^O eq 'linux' ? $number_of{RTMAX} - 3 : $number_of{USR2};
         POSIX::sigprocmask(SIG_SETMASK, POSIX::SigSet->new);
         fcntl $_, F_SETFD, 0 for $reports, $requests;
-        # The VM does not start in a folder that was deleted.
+        # The JVM cannot start if the working directory has been deleted.
         chdir '/proc' if !defined POSIX::getcwd();
         my ($java, @rest) = @vm_words;
         my $pipes = join ',', map { fileno $_ } $reports, $requests;
@@ -144,19 +151,21 @@ sub read_requests {
     return;
 }
 
-# Ends as the VM did. A shell stops its loop only for a program that has died of Ctrl-C, not for the exit code 130.
+# Exits with the JVM's exit code. If that code stands for a signal, this process kills itself with the signal instead,
+# because a shell aborts a loop only if the command died from SIGINT, not if it exited with code 130.
 sub finish {
     my ($code) = @_;
     kill 'KILL', grep { defined } $program, $witness;
     waitpid $witness, 0 if $witness;
-    # A core file of this process would replace that of the program.
+    # Do not raise a signal that dumps core, because this process's core file would overwrite the program's.
     raise($name_of[$fatal]) if $fatal && $code == 128 + $fatal && $name_of[$fatal] !~ $dumps_core;
     exit $code;
 }
 
 # ---- the program ----------------------------------------------------------------------------------------------------
 
-# 0 if there is such a program, else the exit code of a shell.
+# Returns 0 if the program exists and is executable. Otherwise returns the exit code that a shell would use: 126 if the
+# program is not executable, or 127 if it was not found.
 sub find_program {
     my ($name) = @_;
     my ($path) = ((map { /^PATH=(.*)/s } @environment), '/bin:/usr/bin');
@@ -166,7 +175,7 @@ sub find_program {
     return $name =~ m{/} && -e $name ? 126 : 127;
 }
 
-# Returns the id of the process, or 0.
+# Starts the user's program with the original environment and signal settings. Returns its PID, or 0 if the fork failed.
 sub start_program {
     my ($data, $variable_count, @encoded) = @_;
     my @words = map { decoded($_) } @encoded;
@@ -203,7 +212,7 @@ sub reap {
         my $is_program = $program && $pid == $program;
         if (WIFSTOPPED($status)) {
             $is_program_stopped = 1 if $is_program;
-            # Without the VM the session would expire, and nothing would end the job.
+            # Resume a stopped JVM. Otherwise its session would expire, and nothing would terminate the program.
             kill 'CONT', $vm if $pid == $vm;
             next;
         }
@@ -212,7 +221,7 @@ sub reap {
         finish($code) if $pid == $vm;
         undef $witness if $witness && $pid == $witness;
         next if !$is_program;
-        # The VM hears of a signal before it hears of its effect.
+        # Report pending signals first, so that the JVM learns of a signal before it learns of the resulting exit.
         pass_signals(0, 'has ended');
         ($program, $to_program, $asked_stop, $fatal) = (undef, undef, undef, $signal);
         tell_vm('ended', $code);
@@ -222,21 +231,23 @@ sub reap {
 
 # ---- signals --------------------------------------------------------------------------------------------------------
 
-# A signal does not say whether it was sent to a process or to its group. The witness is another process of the group.
-# It blocks all signals, and answers whether one with a certain name is pending.
+# Starts the witness, a helper process in the same process group. A process cannot tell whether a signal was sent to it
+# alone or to its whole group. The witness blocks all signals and reports whether a given signal is pending, which shows
+# that the signal was sent to the group.
 sub start_witness {
     ($from_witness, my $answers) = new_pipe();
     (my $questions, $to_witness) = new_pipe();
     $witness = spawn(sub {
         close $_ for grep { defined } $to_witness, $to_vm, $from_vm, $to_program;
-        # A kill of all processes named grove, or named as the program, must not look like one of the group.
+        # Rename this process, so that a command such as `pkill -f grove` does not signal it. Such a signal would be
+        # mistaken for a signal to the whole group.
         local $0 = 'signal-witness';
         my $pending = POSIX::SigSet->new;
         while (my $name = <$questions>) {
             chomp $name;
             POSIX::sigpending($pending);
             my $is_pending = $pending->ismember($number_of{$name});
-            # To ignore a signal discards it.
+            # Ignoring a pending signal discards it, so that it is reported only once.
             local $SIG{$name} = 'IGNORE' if $is_pending;
             syswrite $answers, $is_pending ? 1 : 0;
         }
@@ -254,7 +265,7 @@ sub has_reached_group {
     }
     sysread $from_witness, $answer, 1 if ready($from_witness, undef, 0);
     if ($answer eq '') {
-        # The witness was killed or stopped.
+        # The witness did not answer, so it was killed or stopped. Replace it.
         kill 'KILL', $witness if $witness;
         start_witness();
     }
@@ -262,7 +273,8 @@ sub has_reached_group {
     return $time <= ($group_until{$name} // -1) ? 1 : 0;
 }
 
-# Leaves out the processes that have got the signal as members of the group.
+# Sends a signal to the given processes. If the signal has already reached this process group, skips the processes in
+# the group, so that they do not receive it twice.
 sub send_signal {
     my ($name, $has_reached_group, @pids) = @_;
     kill $name, grep { !$has_reached_group || getpgrp($_) != getpgrp } @pids;
@@ -279,7 +291,7 @@ sub note_signal {
     return;
 }
 
-# Passes on the signals that have come at least this long ago.
+# Forwards the queued signals that arrived at least $age seconds ago to the program, and reports them to the JVM.
 sub pass_signals {
     my ($age, $has_program_ended) = @_;
     while (@arrivals && now() - $arrivals[0][1] >= $age) {
@@ -298,7 +310,7 @@ sub pass_signals {
     return;
 }
 
-# Lets a signal do to this process what it does by default.
+# Sends a signal to this process, with the signal's default action in effect.
 sub raise {
     my ($name) = @_;
     local $SIG{$name} = 'DEFAULT' if $name ne 'KILL';
@@ -306,7 +318,8 @@ sub raise {
     return;
 }
 
-# Returns when this process is continued. The VM keeps the lock of a job meanwhile, but must not take a new one.
+# Stops this process, as after Ctrl-Z, and returns when it is continued. If a job is in progress, the JVM keeps running
+# so that it keeps the lock. Otherwise the JVM is stopped too, so that it does not acquire a lock in the meantime.
 sub suspend {
     my $name = $asked_stop;
     undef $asked_stop;
@@ -319,7 +332,8 @@ sub suspend {
 
 # ---- main -----------------------------------------------------------------------------------------------------------
 
-# Waits until the first handle can be read, the second can be written, or a signal comes. Returns true for the first.
+# Waits until $reading is readable, $writing is writable, a signal arrives, or $seconds have passed. Returns true if
+# $reading is readable.
 sub ready {
     my ($reading, $writing, $seconds) = @_;
     my ($readable, $writable) = ('', '');
@@ -340,7 +354,8 @@ while (1) {
     reap();
     pass_signals($SIGNAL_DELAY);
     suspend() if $asked_stop && (!$program || $is_program_stopped);
-    # The VM closes its pipe a moment before it can be reaped.
+    # Poll quickly while signals are queued, and after the JVM has closed its pipe, which means that it is about to
+    # exit.
     read_requests() if ready($from_vm, $to_program, @arrivals || !$from_vm ? 0.005 : $WAIT_MAX);
     feed_program() if $to_program;
 }
