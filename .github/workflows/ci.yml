@@ -11,7 +11,7 @@ jobs:
     timeout-minutes: 90
     container:
       image: debian:12
-      # Stages create namespaces and mount loop devices.
+      # The container must be privileged, because stages create namespaces and mount loop devices.
       options: --init --privileged --volume /dev:/dev
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git

@@ -7,12 +7,13 @@ permissions:
   contents: read
 jobs:
   test:
-    # GitHub's own runners end a job after six hours, which is too early.
+    # This job needs a self-hosted runner, because GitHub-hosted runners cancel a job after six hours.
     runs-on: ${{ vars.NIGHTLY_RUNNER }}
     timeout-minutes: 1200
     container:
       image: debian:12
-      # Stages create namespaces and mount loop devices. An overlay's writable layer cannot be on another overlay.
+      # The container must be privileged, because stages create namespaces and mount loop devices. /tmp is a volume,
+      # because the writable layer of an overlay mount cannot be on the container's own overlay file system.
       options: --init --privileged --volume /dev:/dev --volume /tmp
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git

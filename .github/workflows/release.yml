@@ -13,7 +13,7 @@ jobs:
     timeout-minutes: 90
     container:
       image: debian:12
-      # Stages create namespaces and mount loop devices.
+      # The container must be privileged, because the release scripts create namespaces and mounts.
       options: --init --privileged --volume /dev:/dev
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git

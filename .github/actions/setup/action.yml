@@ -6,7 +6,8 @@ runs:
     - shell: bash
       run: |
         apt-get install -y --no-install-recommends bzip2 curl gnupg maven openjdk-17-jdk-headless procps python3-venv unzip
-        # Maven takes the home directory from /etc/passwd, and scripts from HOME, which container jobs change.
+        # Maven reads the home directory from /etc/passwd, while scripts use HOME, which GitHub changes in container
+        # jobs. The link makes both use the same Maven repository.
         mkdir -p /root/.m2 && ln -s /root/.m2 "$HOME/.m2"
         git config --global --add safe.directory "$GITHUB_WORKSPACE"
     - id: jdk25
