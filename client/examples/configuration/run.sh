@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Three programs that share their configuration, and an operator who changes it.
+# Runs the live configuration example, in which three applications share a configuration and an operator changes it.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 if [[ -z "${EXAMPLE_FOLDER:-}" ]]; then

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# What cron runs on each machine: waits for the others, since one of them may fail. A job that is not to be
-# repeated after a failure needs only `grove lock PATH --once-within 10m -- JOB`.
+# Cron runs this script on every machine. Each machine waits for the lock, so that it can take over if the job fails on
+# another machine. If a failed job should not be retried, `grove lock PATH --once-within 10m -- JOB` is enough.
 #
 #   cron.sh NIGHT
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
-# A machine whose job fails leaves it to the next one.
+# If the job fails here, the lock is released and the next machine tries.
 grove lock /jobs/report --wait 60m -- ./job.sh "$1" || echo "machine $MACHINE gave up"

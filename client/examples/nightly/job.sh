@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The job, under the lock: does nothing if it is done already.
+# The nightly job, which cron.sh runs while holding the lock. It does nothing if this night's report is already done.
 #
 #   job.sh NIGHT
 set -euo pipefail
@@ -14,7 +14,7 @@ case $status in
     exit $status
     ;;
 esac
-# For the example: the first machine fails in the middle.
+# To demonstrate a takeover, the first machine that runs the job fails halfway.
 if [[ ! -e "$REPORT" ]]; then
   echo "machine $MACHINE failed" >"$REPORT"
   exit 1

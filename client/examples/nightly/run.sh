@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Three machines whose cron starts the same job, each with its own clock. The job is done once, although the first
-# machine that has it fails.
+# Simulates three machines on which cron starts the same job independently. Checks that the job completes exactly once,
+# although it fails on the first machine that gets the lock.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 if [[ -z "${EXAMPLE_FOLDER:-}" ]]; then

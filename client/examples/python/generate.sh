@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Generates the Python stubs of Grove's API from its .proto files, and nothing else.
+# Generates the Python gRPC stubs for Grove's API, using only its .proto files.
 #   generate.sh [OUTPUT]     OUTPUT defaults to ./build beside this script
 # Needs protoc with its Python plugin. Debian: apt-get install protobuf-compiler protobuf-compiler-grpc libprotobuf-dev
 set -euo pipefail
@@ -7,7 +7,7 @@ set -euo pipefail
 here="$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)"
 output="${1:-$here/build}"
 
-# In a source checkout the protos lie in the module api; the distribution brings them along.
+# The .proto files are in the module `api` in a source checkout, and in the directory `proto` in a distribution.
 protos=""
 for candidate in "$here/../../../api/src/main/proto" "$here/../../proto"; do
   if [[ -d "$candidate/grove/v1" ]]; then

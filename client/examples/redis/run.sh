@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Starts three members of Grove and RedisFailover with three Redis servers, on free ports; all end with it.
-# In a source checkout. Needs redis-server: apt-get install redis-server
+# Runs the RedisFailover example with three Grove members and three Redis servers on free ports, and stops them all
+# afterwards. Needs a source checkout, and redis-server (apt-get install redis-server).
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 command -v redis-server >/dev/null || { echo "redis-server is missing: apt-get install redis-server" >&2; exit 2; }

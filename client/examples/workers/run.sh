@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Three workers as processes, one of which is killed, and a monitor that notices.
+# Runs the workers example: it starts three worker processes and kills one of them, and a monitor detects the loss.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 if [[ -z "${EXAMPLE_FOLDER:-}" ]]; then

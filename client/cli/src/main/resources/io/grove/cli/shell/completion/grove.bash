@@ -1,11 +1,12 @@
-# Tab completion of grove for bash. Printed by: grove completion bash
-# The table is generated from the commands. Only znode paths and context names start the program.
-# It works with macOS's bash 3.2, which has no associative arrays.
+# Bash tab completion for grove, as printed by `grove completion bash`.
+# The table below is generated from the command definitions. Completion runs grove itself only for znode paths and
+# context names. The table is a plain array, because macOS's bash 3.2 has no associative arrays.
 _grove_rows=(
   # TABLE
 )
 
-# Sets the caller's variable row to the table's entry for a key. Fails, and empties the variable, if there is none.
+# Looks up the key $1 in the table, and sets the caller's $row to its value. If the key is missing, empties $row and
+# fails.
 _grove_find_row() {
   for row in "${_grove_rows[@]}"; do
     if [[ $row == "$1:"* ]]; then
@@ -19,7 +20,8 @@ _grove_find_row() {
 
 _grove() {
   local IFS=$' \t\n' line=${COMP_LINE:0:COMP_POINT} words=() rest word row
-  # COMP_WORDS is also split at = and :, so the line is split here, without expanding or running anything.
+  # Split the line into words here, without expanding or running anything. COMP_WORDS is unsuitable, because bash also
+  # splits it at = and :.
   local next=$'^[[:space:]]*((\\\\.|"(\\\\.|[^"\\\\])*"|\'[^\']*\'|[^[:space:]"\'\\\\])*)([[:space:]].*)$'
   rest=$line
   while [[ $rest =~ $next && -n ${BASH_REMATCH[1]} ]]; do
@@ -66,14 +68,16 @@ _grove() {
       COMPREPLY+=("$word")
     done < <("$1" complete bash -- "$line" "$2" 2>/dev/null </dev/null)
   else
-    # Bash replaces only the end of the word, $2, and closes an open quote itself.
+    # Bash replaces only $2, the last part of the current word. After an open quote, add no trailing space, because bash
+    # closes the quote itself.
     [[ $rest != *[\"\']"$2" ]] || end=
     for word in $row; do
       [[ $before$word != "$last"* ]] || COMPREPLY+=("$2${word:${#last}-${#before}}$end")
     done
   fi
-  # A finished word already ends with a space. Without a candidate, bash completes file names.
-  ((${#COMPREPLY[@]} == 0 || BASH_VERSINFO[0] < 4)) || compopt -o nospace # Since bash 4.
+  # Stop bash from appending a space, because complete candidates already end with one. If there are no candidates, bash
+  # falls back to completing file names.
+  ((${#COMPREPLY[@]} == 0 || BASH_VERSINFO[0] < 4)) || compopt -o nospace # compopt needs bash 4 or newer.
 }
 if ((BASH_VERSINFO[0] < 4)); then
   complete -o bashdefault -o default -o nospace -F _grove grove

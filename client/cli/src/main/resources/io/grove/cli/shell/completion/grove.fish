@@ -1,5 +1,6 @@
-# Tab completion of grove for fish. Printed by: grove completion fish
-# The table is generated from the commands. Only znode paths and context names start the program.
+# Fish tab completion for grove, as printed by `grove completion fish`.
+# The table below is generated from the command definitions. Completion runs grove itself only for znode paths and
+# context names.
 set -g __grove_table "
     # TABLE
 "

@@ -1,6 +1,7 @@
 #compdef grove
-# Tab completion of grove for zsh. Printed by: grove completion zsh
-# The table is generated from the commands. Only znode paths and context names start the program.
+# Zsh tab completion for grove, as printed by `grove completion zsh`.
+# The table below is generated from the command definitions. Completion runs grove itself only for znode paths and
+# context names.
 typeset -gA _grove_table=()
 () {
   local row
