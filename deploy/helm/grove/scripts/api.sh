@@ -1,5 +1,6 @@
-# Copies ca.crt into the ConfigMap for applications, after what the further flags ask for.
-# Agents and JMX ports in Java's own variables are meant for the member, and a port can be opened only once.
+# Runs `grove pod-certificate`, which copies ca.crt into the ConfigMap that applications read. Additional flags can make
+# it obtain the certificate first. The JVM option variables are unset, because agents and JMX ports in them are meant
+# for the member, and a port can be opened only once.
 certificate() {
   env -u JAVA_TOOL_OPTIONS -u JDK_JAVA_OPTIONS -u _JAVA_OPTIONS \
     /opt/grove/bin/grove pod-certificate --folder=/etc/grove-tls "--config-map=$CERTIFICATE_CONFIG_MAP" "$@" \

@@ -1,5 +1,6 @@
-# Publishes ca.crt now and after each renewal of the CA. The member does not wait for this: it has to start while the
-# API is away, too. Only a change of this pod's file counts, so a pod with the old secret does not undo a renewal.
+# Publishes ca.crt in the ConfigMap, at startup and after each renewal of the CA. The loop runs in the background,
+# because the member must be able to start while the Kubernetes API is unavailable. It publishes only when this pod's
+# own file changes, so a pod that still has the old secret does not undo a renewal.
 published="${published:-$(cat /etc/grove-connection/ca.crt 2>/dev/null || true)}"
 pause=10
 while true; do

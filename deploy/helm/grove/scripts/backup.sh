@@ -1,7 +1,7 @@
-# Takes a backup, reads it back, and deletes old ones: only those of this schedule and of this life of the ensemble, and
-# only after the new one was read. A file that is damaged or dated in the future does not count, and stays.
+# Takes a backup, verifies it, and then deletes the oldest backups beyond $BACKUPS_KEPT. Only backups with the same name
+# prefix and the same ensemble ID are counted and deleted. Files that are damaged or dated in the future are left alone.
 cd "$BACKUP_FOLDER"
-# Members report the age of this znode. It names the newest backup that was read back.
+# This znode holds the file name of the newest verified backup. Members report its age as a metric.
 mark=/zookeeper/backup
 case "${BACKUP_MODE:-}" in
   hold)
@@ -11,13 +11,14 @@ case "${BACKUP_MODE:-}" in
     wait
     ;;
   first)
-    # Only a refusal, which has the exit code 1, is an answer. After another failure the job is repeated.
+    # Exit code 1 means that the ensemble rejected the read, as it does if the znode does not exist. After any other
+    # failure, exit so that Kubernetes retries the job.
     newest="$(grove get "$mark" --wait=10m --timeout=1m)" || (($? == 1)) || exit 1
     if [[ -f "$newest" ]]; then
       echo "a backup already exists: $newest"
       exit
     fi
-    # This job is repeated until it succeeds, and must not fill the claim meanwhile.
+    # Delete the files of the previous attempt, so that retries of this job do not fill the volume.
     [[ ! -e /tmp/attempt ]] || rm -f "$(</tmp/attempt)"{,.part,.damaged}
     ;;
 esac
@@ -31,7 +32,8 @@ if ! verdict="$(grove snapshot verify "$file")"; then
 fi
 echo "$verdict"
 [[ "${BACKUP_MODE:-}" != first ]] || rm /tmp/attempt
-# A job that failed here would be repeated, and its backups would displace older ones.
+# Do not fail if the znode cannot be written. Kubernetes would retry the job, and the extra backups would displace older
+# ones.
 grove set "$mark" "$file" --timeout=1m 2>/dev/null || grove create "$mark" "$file" --timeout=1m ||
   echo "the backup is good, but $mark could not be written: the alert GroveBackupOld will fire"
 ensemble() { sed -n 's/.*, ensemble //p' <<<"$1"; }

@@ -1,8 +1,9 @@
-# The chart's own certificate. The API is only needed while the secret is empty.
+# Sets up the certificate that the chart generates. The Kubernetes API is called only if the secret is still empty.
 if [[ -s /etc/grove-certificate/tls.key ]]; then
   ln -sf /etc/grove-certificate/{ca.crt,tls.crt,tls.key} /etc/grove-tls
 else
   certificate "--secret=$CERTIFICATE_SECRET" "--hosts=$CERTIFICATE_HOSTS"
-  # The mounted ConfigMap does not show that yet, and another call would start another Java VM.
+  # The call above has already published ca.crt, but the mounted ConfigMap does not show it yet. Record that, so that
+  # the loop below does not start another JVM to publish it again.
   published="$(</etc/grove-tls/ca.crt)"
 fi

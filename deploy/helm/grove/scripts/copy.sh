@@ -1,17 +1,18 @@
-# Copies the new files of a continuous backup. They never change, so a list of names says what is new. Nothing is
-# deleted or replaced at the remote, so damage here does not spread. The file `copied` has the time at which the last
-# complete round began: the backup reports it.
+# Copies the new files of a continuous backup to remote storage with rclone. Backup files never change, so comparing
+# file names is enough to find the new ones. Nothing on the remote is deleted or overwritten, so local damage does not
+# spread. The modification time of the file `copied` is the start of the last complete round, which the backup process
+# reports.
 trap 'exit 0' TERM
-# Without a listing, rclone would try to create the bucket, which most users of S3 may not do.
+# When rclone has not listed the bucket, it tries to create it, which most S3 credentials do not permit.
 export RCLONE_S3_NO_CHECK_BUCKET="${RCLONE_S3_NO_CHECK_BUCKET:-true}"
 notes="${TMPDIR:-/tmp}"
 cd "$COPY_FOLDER"
 : >"$notes/done"
-# The first round lists the remote, because most files may be there already.
+# Only the first round lists the remote, because most files may already be there after a restart.
 listing=--no-traverse=false
 while true; do
   touch "$notes/begun"
-  # A folder that can't be listed must not count as copied.
+  # If the directory cannot be listed completely, this round must not be recorded as complete.
   find . -name lost+found -prune -o \( -name '*.grove' -o -name '*.commands' \) -print >"$notes/found" ||
     rm "$notes/begun"
   cut -c3- "$notes/found" >"$notes/all"

@@ -1,4 +1,5 @@
-# The backup that /etc/grove-backup/restore has left is used until the member has begun, and never afterwards.
+# If /etc/grove-backup/restore has left a backup here, restore from it. Once the member has been initialized, delete the
+# backup instead, so that it is never restored twice.
 if [[ -e /var/lib/grove/restore.grove ]]; then
   if grep -qsxE 'state=(initialised|outdated|removed)' /var/lib/grove/data/grove.member; then
     rm /var/lib/grove/restore.grove

@@ -1,5 +1,6 @@
 #!/bin/bash
-# restore [--again] <BACKUP: prepares a paused member to begin a new ensemble with this backup, and keeps its old data.
+# Prepares a paused member to bootstrap a new ensemble from the backup on standard input. The member's old data is kept.
+#   restore [--again] <BACKUP
 set -euo pipefail
 refuse() { echo "$GROVE_MEMBER is unchanged: $*" >&2 && exit 1; }
 [[ "$*" =~ ^(--again)?$ ]] || refuse "the backup comes from the standard input, and the only option is --again"

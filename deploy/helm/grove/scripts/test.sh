@@ -1,5 +1,5 @@
-# Writes through the first of $GROVE_SERVERS, and reads through each other one. Members that have just started get a
-# minute until `grove doctor` has to find nothing wrong.
+# The script of `helm test`. It waits up to a minute for `grove doctor` to find no problems, because members may have
+# just started. Then it writes a znode through the first of $GROVE_SERVERS, and reads it through each of the others.
 until findings="$(grove doctor --timeout=30s 2>&1)"; do
   if ((SECONDS >= 60)); then
     echo "$findings"
@@ -11,9 +11,9 @@ echo "$findings"
 IFS=, read -ra servers <<<"$GROVE_SERVERS"
 readers=("${servers[@]:1}")
 path="/grove-helm-test-$SRANDOM"
-# Just after an update, a name server can give the old address of a member for half a minute.
+# Use a long timeout, because DNS can return a member's old address for 30 seconds after an upgrade.
 patiently=--timeout=1m
-# The time to live removes the znode if this pod is killed.
+# The TTL ensures that the znode is deleted even if this pod is killed.
 grove create "$patiently" --servers "${servers[0]}" --ttl 5m "$path" "$HOSTNAME" >/dev/null
 trap 'grove rm "$patiently" "$path"' EXIT
 echo "written through ${servers[0]}"

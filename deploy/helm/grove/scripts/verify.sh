@@ -1,2 +1,2 @@
-# Ends with a sentence unless $BACKUP_FILE is a whole backup.
+# Fails with an error message unless $BACKUP_FILE is a complete, undamaged backup.
 grove snapshot verify "$BACKUP_FILE"

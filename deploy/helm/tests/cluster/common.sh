@@ -1,5 +1,5 @@
-# shellcheck shell=bash disable=SC2034 # the variables are for the scripts that read this file
-# What the scripts of the cluster share. Its state is in the folder $STATE.
+# shellcheck shell=bash disable=SC2034 # the variables are for the scripts that source this file
+# Shared definitions for the test cluster's scripts. The cluster keeps its state in the directory $STATE.
 set -euo pipefail
 
 scripts="$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)"
