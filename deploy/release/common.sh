@@ -1,5 +1,5 @@
-# shellcheck shell=bash disable=SC2034 # the variables are for the scripts that read this file
-# What the steps and the checks of a release share.
+# shellcheck shell=bash disable=SC2034 # the variables are for the scripts that source this file
+# Shared definitions for the release's build steps and checks.
 set -euo pipefail
 umask 022
 export LC_ALL=C.UTF-8 TZ=UTC
@@ -8,7 +8,7 @@ scripts="$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)"
 checkout="${scripts%/deploy/release}"
 version="$(sed -n 's:^  <version>\(.*\)</version>:\1:p' "$checkout/pom.xml")"
 name="grove-$version"
-# With a tilde, a snapshot is older than its release.
+# Debian sorts a tilde before everything else, so 1.0.0~SNAPSHOT counts as older than 1.0.0.
 debian_version="${version//-/\~}"
 package="grove_${debian_version}_all.deb"
 usual_jdk=/usr/lib/jvm/temurin-25-jdk-amd64
@@ -34,7 +34,7 @@ require_programs() {
   done
 }
 
-# timed TITLE COMMAND...
+# timed TITLE COMMAND...: runs the command, and prints how long it took. Exits if the command fails.
 timed() {
   local began=$SECONDS
   echo "release: $1 ..."
@@ -42,23 +42,24 @@ timed() {
   echo "release: $1 took $((SECONDS - began)) s"
 }
 
-# Shows what a command prints only if it fails.
+# Runs a command, and prints its output only if it fails.
 quietly() {
   local output
   output="$("$@" 2>&1)" || { echo "$output" >&2; return 1; }
 }
 
-# Writes a tar that depends on nothing but names, contents and modes. Takes the arguments of tar.
+# Creates a reproducible tar archive, which depends only on file names, contents and modes. The arguments are passed to
+# tar.
 pack() {
   tar --create --format=gnu --sort=name --mtime="$timestamp" --owner=0 --group=0 --numeric-owner "$@"
 }
 
-# Writes a detached signature FILE.asc, if the maintainer has named a key.
+# Writes a detached signature for the file $1 to $1.asc, if RELEASE_SIGNING_KEY is set.
 sign() {
   [[ -z "${RELEASE_SIGNING_KEY:-}" ]] || gpg --batch --armor --local-user "$RELEASE_SIGNING_KEY" --detach-sign "$1"
 }
 
-# The files of the checkout that Git has or would add, separated by zero bytes.
+# Prints the checkout's tracked files and its untracked files that are not ignored, separated by NUL bytes.
 source_files() {
   git -C "$checkout" ls-files -z --cached --others --exclude-standard
 }

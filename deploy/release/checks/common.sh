@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# What the checks share. Each runs in the empty folder $WORK, and finds the release in $OUT.
+# Shared functions for the release checks. Each check runs in the empty directory $WORK, and finds the release in $OUT.
 
 # shellcheck source=../common.sh
 source "$(dirname "$0")/../common.sh"
@@ -8,17 +8,17 @@ cd "$WORK" || exit
 trap 'echo "release: $0, line $LINENO: $BASH_COMMAND" >&2' ERR
 trap '(($? == 0)) || [[ ! -e "$WORK/member.log" ]] || tail -n 40 "$WORK/member.log" >&2' EXIT
 
-# Members run in a network of the check's own, where the default ports are free and nothing else can be reached.
+# Members run in a separate network namespace, where the default ports are free and no other host is reachable.
 touch network
 unshare --net=network ip link set lo up
 isolated=(nsenter "--net=$WORK/network")
 
-# expect WHAT WANTED FOUND
+# expect WHAT WANTED FOUND: fails unless FOUND equals WANTED. WHAT names the value in the error message.
 expect() {
   [[ "$2" == "$3" ]] || fail "$1: wanted '$2', found '$3'"
 }
 
-# await WHAT COMMAND...: waits until the command succeeds, as long as the started process lives.
+# await WHAT COMMAND...: retries the command until it succeeds. Fails after five minutes, or if the member exits.
 await() {
   local limit=$((SECONDS + 300))
   until "${@:2}" >/dev/null 2>&1; do
@@ -33,7 +33,7 @@ start() {
   member=$!
 }
 
-# await_ready ADMIN_PORT
+# await_ready ADMIN_PORT: waits until the member's readiness probe succeeds.
 await_ready() {
   await "the member was ready" "${isolated[@]}" curl -fs --noproxy '*' -m 10 "http://127.0.0.1:$1/readyz"
 }
@@ -43,13 +43,14 @@ stop() {
   wait "$member" || fail "SIGTERM ended the member with exit code $?"
 }
 
-# shellcheck disable=SC2034 # for the checks
+# shellcheck disable=SC2034 # the checks that source this file use these variables
 {
   one_member=(member=m1 members=m1=localhost:4101:4102:4103)
   patiently=(--servers localhost:4101 --timeout 120s --wait 120s)
 }
 
-# kerberos_files FOLDER SEEN_AS: writes jaas.conf, with which a member starts only if its Java can accept tickets.
+# kerberos_files DIRECTORY SEEN_AS: writes a jaas.conf and an empty keytab into DIRECTORY, which the member sees as the
+# path SEEN_AS. With these files, a member starts only if its Java runtime supports Kerberos.
 kerberos_files() {
   printf '\5\2' >"$1/keytab"
   echo "Server { com.sun.security.auth.module.Krb5LoginModule required keyTab=\"$2/keytab\" principal=\"*\"; };" \
@@ -57,7 +58,7 @@ kerberos_files() {
   chmod a+r "$1/keytab" "$1/jaas.conf"
 }
 
-# Mounts what programs need in a root folder.
+# Mounts /proc, /tmp, /run and /dev under the directory $1, so that programs can run in it with chroot.
 furnish() {
   local device
   mount -t proc proc "$1/proc"
@@ -71,7 +72,8 @@ furnish() {
   ln -s /proc/self/fd "$1/dev/fd"
 }
 
-# Puts the package into a folder as this.deb, and as next.deb with a higher version and other default settings.
+# Copies the Debian package to $1/this.deb. Also builds $1/next.deb for testing upgrades, which has a higher version and
+# a changed configuration file.
 copy_packages() {
   cp "$OUT/$package" "$1/this.deb"
   dpkg-deb --raw-extract "$OUT/$package" next
@@ -80,14 +82,14 @@ copy_packages() {
   quietly dpkg-deb -Znone --build next "$1/next.deb"
 }
 
-# Starts a member of the release's archive.
+# Unpacks the release's tar archive, starts a member from it, and waits until the member is ready.
 start_member() {
   tar -xf "$OUT/$name.tar.gz"
   start "${isolated[@]}" "$name/bin/grove" server --data=data "${one_member[@]/#/--}"
   await_ready 9290
 }
 
-# Runs a program with the given class path against a member of the release.
+# Compiles FirstLock.java with the class path $1, and runs it against a member of this release.
 run_first_lock() {
   javac -d . -cp "$1" "$scripts/checks/FirstLock.java"
   start_member
@@ -95,7 +97,7 @@ run_first_lock() {
   stop
 }
 
-# Maven with an empty local repository.
+# Runs Maven with a new local repository, so that it cannot use artifacts that are cached on this machine.
 fresh_maven() {
   MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" quietly mvn -B -q "-Dmaven.repo.local=$WORK/repository" "$@"
 }
