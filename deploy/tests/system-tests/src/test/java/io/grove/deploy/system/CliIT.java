@@ -3,7 +3,7 @@ package io.grove.deploy.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.grove.architecture.Markdown;
+import io.grove.style.Markdown;
 import io.grove.ensemble.EnsembleLayout;
 import io.grove.ensemble.LocalEnsemble;
 import java.io.IOException;
