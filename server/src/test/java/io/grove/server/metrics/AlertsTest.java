@@ -26,8 +26,12 @@ class AlertsTest {
         for (MatchResult alert : alerts) {
             String name = alert.group(1);
             assertThat(alert.group(2)).isEqualTo("docs/operate/runbook.md#" + name.toLowerCase(Locale.ROOT));
-            assertThat(runbook).contains("\n## " + name + "\n");
-            assertThat(tests).contains('"' + name + " fires\"", '"' + name + " is silent\"");
+            assertThat(runbook)
+                    .withFailMessage("runbook.md needs a section \"## %s\"", name)
+                    .contains("\n## " + name + "\n");
+            assertThat(tests)
+                    .withFailMessage("alerts_test.yaml needs the tests \"%s fires\" and \"%s is silent\"", name, name)
+                    .contains('"' + name + " fires\"", '"' + name + " is silent\"");
         }
         assertThat(Pattern.compile("(?m)^## Grove").matcher(runbook).results()).hasSameSizeAs(alerts);
     }
