@@ -27,7 +27,8 @@ class PageSamplesTest {
     @Test
     void programsCompile(@TempDir Path directory) throws IOException {
         String pages = Files.readString(Repository.ROOT.resolve("docs/develop/java-client.md"))
-                + Files.readString(Repository.ROOT.resolve("docs/develop/recipes.md"));
+                + Files.readString(Repository.ROOT.resolve("docs/develop/recipes.md"))
+                + Files.readString(Repository.ROOT.resolve("docs/develop/watches.md"));
         Matcher program = PROGRAM.matcher(pages);
         int programs = 0;
         while (program.find()) {
@@ -36,7 +37,7 @@ class PageSamplesTest {
             Files.writeString(source, program.group(1));
             assertThat(problemsOf(source)).as(program.group(2)).isEmpty();
         }
-        assertThat(programs).as("programs found").isEqualTo(4);
+        assertThat(programs).as("programs found").isEqualTo(5);
     }
 
     private static String problemsOf(Path source) throws IOException {
