@@ -5,8 +5,8 @@ import static reproductions.support.Verdict.expect;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.exceptions.ChecksumException;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Test;
@@ -16,7 +16,6 @@ import reproductions.support.Members;
 import reproductions.support.Requests;
 import reproductions.support.Scenario;
 import reproductions.support.Server;
-import reproductions.support.StartFailure;
 
 /**
  * RB-15: A server cannot start after a power failure has torn the last record of its log.
@@ -52,8 +51,13 @@ class Rb15TornLastRecordTest {
             System.arraycopy(after, 0, torn, 0, SECTOR_BYTES);
             Files.write(segment, torn);
 
-            Optional<Throwable> failure = StartFailure.of(cluster, "n1", "ChecksumException");
-            expect(failure.isEmpty(), "n1 does not start: " + failure.orElse(null));
+            Throwable failure = Scenario.await(
+                    Scenario.inBackground(() -> cluster.start("n1")).handle((server, e) -> e));
+            while (failure != null && failure.getCause() != null) {
+                failure = failure.getCause();
+            }
+            Scenario.require(failure == null || failure instanceof ChecksumException, "nothing else fails: " + failure);
+            expect(failure == null, "n1 does not start: " + failure);
         }
     }
 }
