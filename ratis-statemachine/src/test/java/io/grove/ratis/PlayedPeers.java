@@ -1,11 +1,15 @@
 package io.grove.ratis;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import io.grove.codec.LogCodec;
 import io.grove.command.FeatureLevel;
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
 import io.grove.ratis.directory.HistoryFiles;
 import io.grove.ratis.directory.RatisSettings;
+import io.grove.ratis.inside.LogWriterEnd;
 import io.grove.ratis.transport.Incarnations;
 import io.grove.replication.AppliedListener;
 import io.grove.replication.FixedSelf;
@@ -18,9 +22,13 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
@@ -133,6 +141,13 @@ final class PlayedPeers implements AppliedListener, AutoCloseable {
                 "test", new MemberId("n1"), members, "127.0.0.1", storage, timing, PeerTls.OFF, PeerRoute.NONE);
     }
 
+    /** Runs a call that blocks until the test has done something else. */
+    static <T> Future<T> inBackground(Callable<T> call) {
+        FutureTask<T> result = new FutureTask<>(call);
+        new Thread(result).start();
+        return result;
+    }
+
     @Override
     public void applied(List<Applied> commands) {
         state = commands.get(commands.size() - 1).next();
@@ -236,7 +251,15 @@ final class PlayedPeers implements AppliedListener, AutoCloseable {
     @Override
     public void close() throws IOException {
         failStop.disarm();
-        server.close();
+        LogWriterEnd writer = new LogWriterEnd(division);
+        Future<?> closed = inBackground(() -> {
+            server.close();
+            return null;
+        });
+        await().atMost(TestGroup.LIMIT)
+                .pollInterval(Duration.ofMillis(5))
+                .until(() -> closed.isDone() || writer.interruptIfClosed());
+        assertThat(closed).succeedsWithin(TestGroup.LIMIT);
         n2.close();
         n3.close();
     }
