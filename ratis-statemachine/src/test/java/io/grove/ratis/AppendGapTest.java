@@ -2,6 +2,7 @@ package io.grove.ratis;
 
 import static io.grove.ratis.PlayedPeers.N2;
 import static io.grove.ratis.PlayedPeers.N3;
+import static io.grove.ratis.PlayedPeers.inBackground;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -11,42 +12,58 @@ import io.grove.ratis.transport.PeerLine;
 import io.grove.ratis.transport.SocketRpcType;
 import io.grove.ratis.transport.UnguardedRpcType;
 import java.nio.file.Path;
-import java.util.concurrent.FutureTask;
+import java.time.Duration;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * When entries reach a candidate, Ratis makes it a follower and waits for its election to end before appending them. A
- * vote that the member grants meanwhile begins a new term, in which those entries must be neither acknowledged nor
- * appended.
+ * Ratis checks a leader's term under the server lock, and appends its entries after releasing that lock. A vote that
+ * the member grants in between ignores those entries, although the leader may count them toward a commit.
  */
-@Tag("ensemble")
-@Timeout(120)
+@Timeout(60)
 class AppendGapTest {
-    /** Plain Ratis nearly always shows the gap in the first round. */
-    private static final int GUARDED_ROUNDS = 3;
+    private static final TermIndex FIRST = TermIndex.valueOf(1, 0);
 
-    private static final int UNGUARDED_ROUNDS_MAX = 50;
+    private record Outcome(boolean isVoteGranted, AppendResult append) {}
 
-    /** Grove ends the candidacy before Ratis gets the entry. Either request may then win, but never both. */
+    /** RB-01: The vote request has to wait for the entry, and the candidate's log is then too short. */
     @Test
-    void entriesAreNotAcknowledgedAfterAnInterveningVote(@TempDir Path directory) throws Exception {
-        assertThat(isAcknowledgedInNewTerm(directory, new SocketRpcType(), GUARDED_ROUNDS))
+    void noVoteIsGrantedBetweenTheTermCheckAndTheAppend(@TempDir Path directory) throws Exception {
+        assertThat(voteDuringAnAppend(directory, new SocketRpcType()).isVoteGranted())
                 .isFalse();
     }
 
-    /** Shows that the race exists without {@code GuardedServer}; otherwise the tests above would prove nothing. */
+    /** Shows that the race exists without {@code GuardedServer}; otherwise the test above would prove nothing. */
     @Test
     void plainRatisHasTheGap(@TempDir Path directory) throws Exception {
-        assertThat(isAcknowledgedInNewTerm(directory, new UnguardedRpcType(), UNGUARDED_ROUNDS_MAX))
-                .isTrue();
+        assertThat(voteDuringAnAppend(directory, new UnguardedRpcType()))
+                .isEqualTo(new Outcome(true, AppendResult.SUCCESS));
+    }
+
+    /** RB-01: The vote arrives while the entry waits for the disk. */
+    @Test
+    void entriesAreNotAcknowledgedAfterAnInterveningVote(@TempDir Path directory) throws Exception {
+        try (PlayedPeers peers = new PlayedPeers(directory, new SocketRpcType());
+                PeerLine leader = new PeerLine(peers.port);
+                PeerLine candidate = new PeerLine(peers.port);
+                LogStalls stalls = new LogStalls(peers.division)) {
+            leader.append(peers.append(N2, 1, null, 1));
+            LogStalls.Stall sync = stalls.nextSync();
+            Future<AppendEntriesReplyProto> append = inBackground(() -> leader.append(peers.append(N2, 1, FIRST, 2)));
+            sync.awaitBegun();
+            assertThat(isVoteGranted(peers, candidate, TermIndex.valueOf(1, 1))).isTrue();
+
+            sync.end();
+
+            assertThat(append.get().getResult()).isEqualTo(AppendResult.NOT_LEADER);
+        }
     }
 
     /** Shows why {@code AppendMessages} never sends a heartbeat that has a commit index but names no previous entry. */
@@ -54,11 +71,10 @@ class AppendGapTest {
     void plainRatisCommitsAFirstEntryThatTheLeaderMayNotHave(@TempDir Path directory) throws Exception {
         try (PlayedPeers peers = new PlayedPeers(directory, new UnguardedRpcType());
                 PeerLine line = new PeerLine(peers.port)) {
-            long term = lead(peers, line).getTerm();
+            line.append(peers.append(N2, 1, null, 1));
 
-            line.append(peers.append(N3, term + 1, null, 0).toBuilder()
-                    .setLeaderCommit(0)
-                    .build());
+            line.append(
+                    peers.append(N3, 2, null, 0).toBuilder().setLeaderCommit(0).build());
 
             assertThat(peers.division.getRaftLog().getLastCommittedIndex()).isZero();
         }
@@ -69,8 +85,8 @@ class AppendGapTest {
     void aMemberThatVotedForAnotherCandidateDoesNotLead(@TempDir Path directory) throws Exception {
         try (PlayedPeers peers = new PlayedPeers(directory, new SocketRpcType());
                 PeerLine leader = new PeerLine(peers.port)) {
-            TermIndex last = lead(peers, leader);
-            await().atMost(20, TimeUnit.SECONDS).until(() -> isVoteGranted(peers, leader, last));
+            leader.append(peers.append(N2, 1, null, 1));
+            assertThat(isVoteGranted(peers, leader, FIRST)).isTrue();
 
             assertThatThrownBy(() -> peers.division
                             .getStateMachine()
@@ -85,56 +101,29 @@ class AppendGapTest {
         }
     }
 
-    private static boolean isVoteGranted(PlayedPeers peers, PeerLine line, TermIndex last) throws Exception {
-        return line.vote(peers.vote(N3, last.getTerm() + 1, last))
+    /** Requests a vote for n3 in term 2, until the member has missed its leader for long enough to consider it. */
+    private static boolean isVoteGranted(PlayedPeers peers, PeerLine line, TermIndex last) {
+        return await().atMost(TestGroup.LIMIT)
+                .pollInterval(Duration.ofMillis(20))
+                .until(() -> line.vote(peers.vote(N3, 2, last)), reply -> reply.getTerm() == 2)
                 .getServerReply()
                 .getSuccess();
     }
 
-    /**
-     * Sends a candidate an entry and then a vote request, and returns whether both have succeeded in any round. The
-     * vote would not be granted if the entry were already in the log.
-     */
-    private static boolean isAcknowledgedInNewTerm(Path directory, RpcType transport, int rounds) throws Exception {
+    /** Stalls an append behind the term check, and meanwhile requests a vote for a candidate that lacks the entry. */
+    private static Outcome voteDuringAnAppend(Path directory, RpcType transport) throws Exception {
         try (PlayedPeers peers = new PlayedPeers(directory, transport);
                 PeerLine leader = new PeerLine(peers.port);
-                PeerLine other = new PeerLine(peers.port)) {
-            for (int round = 0; round < rounds; round++) {
-                TermIndex last = lead(peers, leader);
-                await().atMost(20, TimeUnit.SECONDS)
-                        .pollInterval(1, TimeUnit.MILLISECONDS)
-                        .until(() -> peers.division.getInfo().isCandidate());
-                FutureTask<AppendEntriesReplyProto> late = new FutureTask<>(
-                        () -> leader.append(peers.append(N2, last.getTerm(), last, last.getIndex() + 2)));
-                new Thread(late).start();
-                await().atMost(20, TimeUnit.SECONDS)
-                        .pollInterval(1, TimeUnit.MILLISECONDS)
-                        .until(() -> late.isDone() || peers.division.getInfo().isFollower());
-                boolean isInGap = !late.isDone() && isVoteGranted(peers, other, last);
-                AppendEntriesReplyProto reply = late.get(20, TimeUnit.SECONDS);
-                if (isInGap) {
-                    boolean isAcknowledged = reply.getResult() == AppendResult.SUCCESS;
-                    assertThat(peers.division.getRaftLog().getNextIndex() > last.getIndex() + 1)
-                            .as("an entry of the old term is in the log")
-                            .isEqualTo(isAcknowledged);
-                    if (isAcknowledged) {
-                        return true;
-                    }
-                }
-            }
-        }
-        return false;
-    }
-
-    /** Makes n2 the leader of a new term, and returns its first entry in that term. */
-    private static TermIndex lead(PlayedPeers peers, PeerLine leader) throws Exception {
-        while (true) {
-            long term = peers.division.getInfo().getCurrentTerm() + 1;
-            TermIndex last = peers.division.getRaftLog().getLastEntryTermIndex();
-            long next = last == null ? 0 : last.getIndex() + 1;
-            if (leader.append(peers.append(N2, term, last, next + 1)).getResult() == AppendResult.SUCCESS) {
-                return TermIndex.valueOf(term, next);
-            }
+                PeerLine candidate = new PeerLine(peers.port);
+                LogStalls stalls = new LogStalls(peers.division)) {
+            leader.append(peers.append(N2, 1, null, 1));
+            LogStalls.Stall gap = stalls.nextAppend();
+            Future<AppendEntriesReplyProto> append = inBackground(() -> leader.append(peers.append(N2, 1, FIRST, 2)));
+            gap.awaitBegun();
+            Future<Boolean> vote = inBackground(() -> isVoteGranted(peers, candidate, FIRST));
+            gap.awaitAnsweredOrBlocked(vote);
+            gap.end();
+            return new Outcome(vote.get(), append.get().getResult());
         }
     }
 
