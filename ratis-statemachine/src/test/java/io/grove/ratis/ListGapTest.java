@@ -24,6 +24,7 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.util.LifeCycle;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -167,16 +168,20 @@ class ListGapTest {
         assertThat(voters()).isEqualTo(expected);
     }
 
+    /** The sole old voter elects itself, but cannot commit the joint list or a later one. */
     @Test
     void aSnapshotIsSentWithACommittedList() throws Exception {
         start("guarded");
-        append(N2, 1, SECOND, entry(1, 2, "1 2 3"), entry(1, 3, "1 2 3 > 1 2"));
-        line.append(peers.append(N2, 1, TermIndex.valueOf(1, 3), 0).toBuilder()
+        line.append(peers.append(N2, 1, SECOND, 0).toBuilder()
+                .addEntries(entry(1, 2, "1"))
+                .addEntries(entry(1, 3, "1 > 1 2"))
                 .setLeaderCommit(2)
                 .build());
         await().atMost(TestGroup.LIMIT).until(() -> peers.division.getInfo().getLastAppliedIndex() == 2);
+        Path made = Files.createDirectory(directory.resolve("leader"));
+        SnapshotInfo snapshot = SnapshotFiles.write(made, SECOND, MachineState.EMPTY, () -> {});
 
-        assertThat(SentParts.listIndex(peers.division)).isEqualTo(2);
+        assertThat(SentParts.listIndex(peers.division, snapshot)).isEqualTo(2);
     }
 
     /** At the next start, Ratis uses the last member list that remains in the log. */

@@ -115,6 +115,26 @@ class MajorityTest {
         }
     }
 
+    /** RB-11: Ratis would answer the second read at once, because the commit index has not changed. */
+    @Test
+    void aReadIsNotConfirmedByRepliesToEarlierRequests() throws Exception {
+        try (TestGroup group = startWithLongTimeouts()) {
+            RatisNode leader = group.awaitLeader().node;
+            long term = leader.leadership().term();
+            group.kill(group.idOf(group.anyFollower()));
+            assertThat(readPoint(leader, term, null)).succeedsWithin(TestGroup.LIMIT);
+            CompletableFuture<Long> second;
+
+            // A follower that is blocked on its server lock responds to no heartbeat.
+            synchronized (group.anyFollower().division()) {
+                second = readPoint(leader, term, null);
+                assertThat(second).isNotDone();
+            }
+
+            assertThat(second).succeedsWithin(TestGroup.LIMIT);
+        }
+    }
+
     /** Ratis does not check for a majority while it waits for a new member. */
     @Test
     void aLeaderThatLosesItsMajorityWhileAddingAMemberIsNotConfirmedAndStepsDown() throws Exception {
