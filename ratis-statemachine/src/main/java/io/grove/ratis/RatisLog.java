@@ -88,7 +88,7 @@ final class RatisLog {
 
     /**
      * Must be called when this member no longer leads. Ratis then replies to all pending requests, but 3.3.0 forgets
-     * the entry that it is applying at that moment: its counter of pending requests is already closed.
+     * the entry that it is applying at that moment: its counter of pending requests is already closed (RB-16).
      */
     void rejectPending() {
         pending.forEach((id, outcome) -> outcome.completeExceptionally(

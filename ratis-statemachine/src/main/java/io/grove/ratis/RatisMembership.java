@@ -148,7 +148,7 @@ final class RatisMembership {
                 .count();
         if (changed > 1) {
             // A Ratis leader that is elected during joint consensus drops the old member list before the joint
-            // configuration is committed. That is safe only if all majorities of the old and new lists overlap.
+            // configuration is committed (RB-34). That is safe only if all majorities of the old and new lists overlap.
             return Optional.of("only one voter can be added or removed at a time");
         }
         if (to.listeners().stream().anyMatch(member -> from.hasVoter(member.id()))) {
@@ -157,7 +157,7 @@ final class RatisMembership {
         }
         if (division.getInfo().isLeader() && !to.hasVoter(RaftPeers.id(division.getId()))) {
             // If the leader crashed while removing itself, it might have the only log that can win an election, but
-            // with a member list that bars it from standing.
+            // with a member list that bars it from standing (RB-36).
             return Optional.of("the leader has to transfer leadership before it is removed");
         }
         return Optional.empty();

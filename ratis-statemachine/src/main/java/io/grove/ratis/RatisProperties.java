@@ -80,7 +80,7 @@ final class RatisProperties {
         RaftServerConfigKeys.Rpc.setRequestTimeout(properties, ms(timing.requestTimeoutMs()));
         RaftServerConfigKeys.Rpc.setSlownessTimeout(properties, ms(timing.peerSilenceMs()));
         RaftServerConfigKeys.Notification.setNoLeaderTimeout(properties, ms(timing.peerSilenceMs()));
-        // A leader would step down after a process pause of this length, although it may have no successor.
+        // A leader would step down after a process pause of this length, although it may have no successor (RB-18).
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, NEVER);
         RaftServerConfigKeys.LeaderElection.setPreVote(properties, true);
         // By default a follower ignores its election timeout when its sleep ended 300 ms late, as happens on a busy
@@ -146,7 +146,7 @@ final class RatisProperties {
         // By default, while a follower is still appending a request, it treats any other request with the same first
         // index as a duplicate: it drops that request's entries, yet acknowledges them all
         // (ServerImplUtils.NavigableIndices in 3.3.0). A leader that resends after an inconsistency would count entries
-        // that are on no disk.
+        // that are on no disk (RB-02).
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
         // The default waits up to 5 s between attempts, which would delay a member that comes back.
         RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, "10ms,20, 500ms,1000000");

@@ -43,7 +43,7 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
 
     /**
      * How often a snapshot request is sent to Ratis if it times out. Ratis never cancels a request's timer, so a
-     * timeout may belong to an earlier request.
+     * timeout may belong to an earlier request (RB-26).
      */
     private static final int ATTEMPTS = 4;
 

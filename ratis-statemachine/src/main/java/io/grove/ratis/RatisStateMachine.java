@@ -339,9 +339,9 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
     }
 
     /**
-     * Stops a member that leads a term in which it did not vote for itself. Ratis counts the votes under its lock and
-     * releases the lock before it begins to lead. If the thread is delayed in between, the member may have become a
-     * follower and a candidate again, and would lead the next term without any votes for it.
+     * Stops a member that leads a term in which it did not vote for itself. Ratis counts the votes without its lock,
+     * and does not recheck the term when it begins to lead. If the thread is delayed in between, the member may have
+     * become a follower and a candidate again, and would lead the next term without any votes for it (RB-07).
      */
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {

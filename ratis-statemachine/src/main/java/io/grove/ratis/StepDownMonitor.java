@@ -24,10 +24,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a leader step down that has lost its majority, or that {@linkplain CommitStall cannot commit} and has found a
- * {@linkplain SuccessorSearch successor}. Ratis checks only the majority, and only when it has had nothing to do for an
- * election timeout and no new member is catching up. One thread calls {@link #tick}, several times a second. That
- * thread must never wait for the disk.
+ * Makes a leader step down that has lost its majority (RB-17), or that {@linkplain CommitStall cannot commit} (RB-21)
+ * and has found a {@linkplain SuccessorSearch successor}. Ratis checks only the majority, and only when it has had
+ * nothing to do for an election timeout and no new member is catching up. One thread calls {@link #tick}, several times
+ * a second. That thread must never wait for the disk.
  */
 final class StepDownMonitor {
     // Operators know the logger by this name.
@@ -98,7 +98,9 @@ final class StepDownMonitor {
         }
     }
 
-    /** How long a leader stays without a response from its majority. Ratis's own check comes one timeout later. */
+    /**
+     * How long a leader stays without a response from its majority. Ratis's own check comes one timeout later (RB-18).
+     */
     private long silenceMaxMs() {
         return 2 * ElectionTimer.maxMs(division) + pauses.recentMs();
     }

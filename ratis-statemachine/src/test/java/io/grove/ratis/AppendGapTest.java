@@ -80,7 +80,7 @@ class AppendGapTest {
         }
     }
 
-    /** Simulates a pause of the vote-counting thread that lasts until another term has begun. */
+    /** RB-07: Simulates a pause of the vote-counting thread that lasts until another term has begun. */
     @Test
     void aMemberThatVotedForAnotherCandidateDoesNotLead(@TempDir Path directory) throws Exception {
         try (PlayedPeers peers = new PlayedPeers(directory, new SocketRpcType());

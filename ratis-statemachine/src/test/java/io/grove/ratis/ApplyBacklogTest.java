@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests a follower that applies entries more slowly than the leader sends them, for example while it loads a large
- * snapshot.
+ * snapshot (RB-24).
  */
 @Tag("ensemble")
 @Timeout(60)

@@ -13,7 +13,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.impl.ServerImplUtils;
 import org.junit.jupiter.api.Test;
 
-/** Tests when the leader is considered the cause of an entry that stays uncommitted. */
+/** Tests when the leader is considered the cause of an entry that stays uncommitted (RB-21). */
 class CommitStallTest {
     private static final long TIMEOUT_MS = 800;
     private static final long TICK_MS = 200;

@@ -57,8 +57,8 @@ class FollowerAppendTest {
             IntStream.rangeClosed(1, 3).mapToObj(i -> TestPeers.next("n" + i)).toList();
 
     /**
-     * The second request has the same start index as the first, which is still being appended, and more entries. These
-     * must not be acknowledged unless they are in the log, because the leader counts acknowledged entries.
+     * RB-02: The second request has the same start index as the first, which is still being appended, and more entries.
+     * These must not be acknowledged unless they are in the log, because the leader counts acknowledged entries.
      */
     @Test
     void onlyEntriesInTheLogAreAcknowledged(@TempDir Path directory) throws Exception {

@@ -172,6 +172,7 @@ class HalfBrokenNetworkTest {
         assertThat(replacements()).isZero();
     }
 
+    /** Covers RB-21. */
     @Test
     void aLeaderWhoseLargePacketsVanishIsReplaced() throws Exception {
         start(WITHOUT_TIMER);
@@ -249,6 +250,7 @@ class HalfBrokenNetworkTest {
         assertThat(leader.failures).isEmpty();
     }
 
+    /** Covers RB-22. */
     @Test
     void aSuccessorThatReachesNoVoterDoesNotKeepRaisingItsTerm() throws Exception {
         start();
@@ -265,6 +267,7 @@ class HalfBrokenNetworkTest {
         assertThat(nominated.node.status().term()).isEqualTo(term + 1);
     }
 
+    /** Covers RB-21. */
     @Test
     void aLeaderWhoseDiskStallsIsReplaced() throws Exception {
         start(WITHOUT_TIMER);
@@ -284,7 +287,10 @@ class HalfBrokenNetworkTest {
         assertThat(successor.create("/later")).succeedsWithin(TestGroup.LIMIT);
     }
 
-    /** Ratis's own check for a lost majority does not suffice, because each sync of the leader's log postpones it. */
+    /**
+     * RB-17: Ratis's own check for a lost majority does not suffice, because each sync of the leader's log postpones
+     * it.
+     */
     @Test
     void aPartitionedLeaderStepsDownAlthoughWritesKeepArriving() throws Exception {
         start();

@@ -58,8 +58,8 @@ class InstallGapTest {
     }
 
     /**
-     * When Ratis installs a snapshot, it drops everything that waits for the disk, even entries after the snapshot; it
-     * would then acknowledge those entries when they are resent, although they are never written.
+     * RB-05: When Ratis installs a snapshot, it drops everything that waits for the disk, even entries after the
+     * snapshot; it would then acknowledge those entries when they are resent, although they are never written.
      */
     @Test
     void aSnapshotBehindTheEndOfTheLogIsNotInstalled() throws Exception {
@@ -80,7 +80,8 @@ class InstallGapTest {
     }
 
     /**
-     * The transfer ID is crafted to name the directory that Ratis moves away before it looks for the received files.
+     * RB-12: The transfer ID is crafted to name the directory that Ratis moves away before it looks for the received
+     * files.
      */
     @Test
     void aMemberResumesAfterAFailedSnapshotInstallation() throws Exception {
@@ -108,7 +109,7 @@ class InstallGapTest {
         }
     }
 
-    /** The leader fails in the middle of a transfer, and the next leader needs no transfer. */
+    /** RB-13: The leader fails in the middle of a transfer, and the next leader needs no transfer. */
     @Test
     void partsOfAnInterruptedTransferAreRemoved() throws Exception {
         try (PlayedPeers peers = new PlayedPeers(directory.resolve("n1"), new SocketRpcType());

@@ -137,7 +137,7 @@ class InterruptedChangeTest {
         assertThat(group.member("n3").state.zxid()).isEqualTo(2);
     }
 
-    /** All members crash while only some have the joint member list, and then some members restart. */
+    /** RB-28: All members crash while only some have the joint member list, and then some members restart. */
     @ParameterizedTest
     @CsvSource({
         // voters, listener, joint list, who has it, who returns, voters afterwards
@@ -168,6 +168,7 @@ class InterruptedChangeTest {
         assertThat(ListEntries.voters(leader.division().getRaftConf())).isEqualTo(expected);
     }
 
+    /** Covers RB-35. */
     @Test
     void aLeaderThatCompletesARemovalDropsTheMember() throws Exception {
         start(3);
@@ -224,6 +225,7 @@ class InterruptedChangeTest {
                 .isEqualTo(AppendResult.SUCCESS);
     }
 
+    /** Covers RB-37. */
     @Test
     void aDeadListenerBlocksNoAddition() throws Exception {
         start(1);
@@ -240,7 +242,7 @@ class InterruptedChangeTest {
         assertThat(leader.node.membership().listeners()).hasSize(2);
     }
 
-    /** Unless n2 is marked as caught up, its responses would only make Ratis check whether n3 has caught up. */
+    /** RB-37: Unless n2 is marked as caught up, its responses would only make Ratis check whether n3 has caught up. */
     @Test
     void aPromotedVoterCommitsWhileAnotherMemberCatchesUp() throws Exception {
         group = new TestGroup(directory, 1);
@@ -261,7 +263,7 @@ class InterruptedChangeTest {
         assertThat(filling).isNotDone();
     }
 
-    /** The member crashes when it is in the member list, but has not yet recorded that in its marker file. */
+    /** RB-38: The member crashes when it is in the member list, but has not yet recorded that in its marker file. */
     @Test
     void aRestartedJoiningMemberCatchesUpWithoutANewWrite() throws Exception {
         start(1);
@@ -280,6 +282,7 @@ class InterruptedChangeTest {
         group.awaitEqual(2);
     }
 
+    /** Covers RB-34 and RB-36. */
     @Test
     void unsafeChangesAreRejected() throws Exception {
         start(3);

@@ -89,6 +89,7 @@ class ListGapTest {
         return ListEntries.voters(peers.division.getRaftConf());
     }
 
+    /** Covers RB-39. */
     @ParameterizedTest
     @CsvSource({"guarded, 1 2 3 4", "plain, 1 2 3"})
     void aMemberListAppendedWithALogTruncationTakesEffect(String ratis, String expected) throws Exception {
@@ -120,6 +121,7 @@ class ListGapTest {
         assertThat(voters()).isEqualTo("1 2 3 4");
     }
 
+    /** Covers RB-40. */
     @ParameterizedTest
     @CsvSource({"guarded, 1 2 3 4", "plain, 1 2 3"})
     void resentEarlierEntriesKeepTheNewestMemberList(String ratis, String expected) throws Exception {
@@ -131,6 +133,7 @@ class ListGapTest {
         assertThat(voters()).isEqualTo(expected);
     }
 
+    /** Covers RB-41. */
     @ParameterizedTest
     @CsvSource({"guarded, 1 2 3 4", "plain, 1 2"})
     void aDeposedLeadersSnapshotDoesNotChangeTheMemberList(String ratis, String expected) throws Exception {
@@ -143,6 +146,7 @@ class ListGapTest {
         assertThat(voters()).isEqualTo(expected);
     }
 
+    /** Covers RB-41. */
     @ParameterizedTest
     @CsvSource({"guarded, 1 2 3", "plain, 1 4 5"})
     void anIncompleteSnapshotTransferDoesNotChangeTheMemberList(String ratis, String expected) throws Exception {
@@ -156,6 +160,7 @@ class ListGapTest {
         assertThat(voters()).isEqualTo(expected);
     }
 
+    /** Covers RB-42. */
     @ParameterizedTest
     @CsvSource({"guarded, 1 4 5", "plain, 1 2 3"})
     void aSnapshotsMemberListFromALaterIndexSurvivesAppends(String ratis, String expected) throws Exception {
@@ -168,7 +173,7 @@ class ListGapTest {
         assertThat(voters()).isEqualTo(expected);
     }
 
-    /** The sole old voter elects itself, but cannot commit the joint list or a later one. */
+    /** RB-42: The sole old voter elects itself, but cannot commit the joint list or a later one. */
     @Test
     void aSnapshotIsSentWithACommittedList() throws Exception {
         start("guarded");
@@ -184,7 +189,7 @@ class ListGapTest {
         assertThat(SentParts.listIndex(peers.division, snapshot)).isEqualTo(2);
     }
 
-    /** At the next start, Ratis uses the last member list that remains in the log. */
+    /** RB-43: At the next start, Ratis uses the last member list that remains in the log. */
     @ParameterizedTest
     @CsvSource({"guarded, false", "plain, true"})
     void aSnapshotRemovesAConflictingMemberListFromTheLog(String ratis, boolean isKept) throws Exception {

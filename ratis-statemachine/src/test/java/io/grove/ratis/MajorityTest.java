@@ -135,7 +135,7 @@ class MajorityTest {
         }
     }
 
-    /** Ratis does not check for a majority while it waits for a new member. */
+    /** RB-17: Ratis does not check for a majority while it waits for a new member. */
     @Test
     void aLeaderThatLosesItsMajorityWhileAddingAMemberIsNotConfirmedAndStepsDown() throws Exception {
         try (TestGroup group = startWithLongTimeouts()) {

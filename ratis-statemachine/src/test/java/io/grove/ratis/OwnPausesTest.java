@@ -19,6 +19,7 @@ class OwnPausesTest {
         }
     }
 
+    /** Covers RB-18. */
     @Test
     void aPauseExcusesSilenceFromItsEndUntilTheOthersCouldHaveResponded() {
         run(5_000);

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A listener is promoted to voter while its election timer waits for Ratis's lock. The test makes both the timer and
- * the promotion wait for that lock.
+ * A listener is promoted to voter while its election timer waits for Ratis's lock (RB-32). The test makes both the
+ * timer and the promotion wait for that lock.
  */
 @Tag("ensemble")
 @Timeout(60)

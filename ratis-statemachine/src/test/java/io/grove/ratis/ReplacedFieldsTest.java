@@ -46,6 +46,7 @@ class ReplacedFieldsTest {
         }
     }
 
+    /** Covers RB-25. */
     @Test
     void theApplyThreadWaitsOnASignalThatIsNotLost() throws Exception {
         try (TestGroup group = new TestGroup(directory, 1).start()) {

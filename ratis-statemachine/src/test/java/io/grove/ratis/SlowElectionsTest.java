@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Real members elect a leader although storing or delivering a vote takes longer than the election timeout. */
+/** Real members elect a leader although storing or delivering a vote takes longer than the election timeout (RB-19). */
 @Tag("ensemble")
 class SlowElectionsTest {
     private static final int ELECTION_MAX_MS = 600;
@@ -169,6 +169,7 @@ class SlowElectionsTest {
         awaitLeaderAmong(List.of(candidate));
     }
 
+    /** Covers RB-20. */
     @Test
     void aCandidateWhoseVoteCouldNotBeWrittenStandsAgain() throws Exception {
         start(3);
@@ -179,7 +180,7 @@ class SlowElectionsTest {
         assertWritesResume();
     }
 
-    /** A late write of the election thread would replace the later term, which this member has acknowledged. */
+    /** RB-09: A late write of the election thread would replace the later term, which this member has acknowledged. */
     @Test
     void aStalledCandidateDoesNotOverwriteALaterTerm() throws Exception {
         start(3);
@@ -285,6 +286,7 @@ class SlowElectionsTest {
                 .isEqualTo(true);
     }
 
+    /** Covers RB-10. */
     @Test
     void aFailedWriteOfTheTermIsRepeatedBeforeEntriesAreAcknowledged() throws Exception {
         start(3);

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Ratis never cancels the timer of a snapshot request, so the timer fails whichever request is pending a minute later.
+ * Ratis never cancels the timer of a snapshot request, so the timer fails whichever request is pending a minute later
+ * (RB-26).
  */
 class SnapshotTimeoutTest {
     @TempDir

@@ -73,7 +73,7 @@ class VoteGapTest {
                 .getSuccess();
     }
 
-    /** In n1's member list, the candidate n4 is absent or a listener, or n1 itself is a listener or absent. */
+    /** RB-27: In n1's member list, the candidate n4 is absent or a listener, or n1 itself is a listener or absent. */
     @ParameterizedTest
     @ValueSource(strings = {"1 2 3", "1 2 3 +4", "2 3 4 +1", "2 3 4"})
     void aMemberVotesRegardlessOfItsMemberList(String list) throws Exception {
@@ -116,6 +116,7 @@ class VoteGapTest {
         assertThat(info.getCurrentTerm()).isEqualTo(1);
     }
 
+    /** Covers RB-29. */
     @Test
     void aLeavingVoterStandsForElection() throws Exception {
         start(new SocketRpcType(), "1 2 3 > 2 3");
@@ -144,7 +145,7 @@ class VoteGapTest {
         assertThat(peers.failures.get(0)).contains("Ratis shut itself down");
     }
 
-    /** Ratis lets the only old voter win without votes, which is safe: it is in every majority. */
+    /** RB-30: Ratis lets the only old voter win without votes, which is safe: it is in every majority. */
     @Test
     void aLeaderIsElectedDuringAPromotion() throws Exception {
         start(new SocketRpcType(), "1 +2 > 1 2");
@@ -181,6 +182,7 @@ class VoteGapTest {
         assertThat(peers.division.getRaftLog().getLastCommittedIndex()).isNegative();
     }
 
+    /** Covers RB-33. */
     @Test
     void aLeaderDoesNotOrderAListenerToShutDown() throws Exception {
         assertThat(responseOfALeaderToAListener(new SocketRpcType()).getShouldShutdown())
@@ -199,7 +201,7 @@ class VoteGapTest {
         return line.vote(peers.vote(N3, 1, LIST).toBuilder().setPreVote(true).build());
     }
 
-    /** The member has received only the beginning of the log, in which an earlier n1 was the only voter. */
+    /** RB-31: The member has received only the beginning of the log, in which an earlier n1 was the only voter. */
     @Test
     void aMemberThatIsBeingAddedNeitherStandsNorVotes() throws Exception {
         start(new SocketRpcType(), "1", Incarnations.JOINING);

@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reads the whole log before Ratis does. A crash may leave the last record of the open file half written: Ratis then
- * either refuses to start or, if so configured, drops everything after any flipped bit. This check truncates a torn
- * record, which is safe because it was never acknowledged, and rejects any other damage.
+ * either refuses to start or, if so configured, drops everything after any flipped bit (RB-15). This check truncates a
+ * torn record, which is safe because it was never acknowledged, and rejects any other damage.
  */
 public final class LogCheck {
     private static final Logger LOG = LoggerFactory.getLogger("io.grove.ratis.folder.LogCheck");

@@ -77,6 +77,7 @@ public final class StorageCheck {
             entryBytes.accept(length);
             terms.accept(LogRecords.termOf(bytes, from, length));
         });
+        // A failed write of the term can leave it behind the log (RB-10).
         if (storedTerm.isPresent() && storedTerm.getAsLong() < terms.getMax()) {
             beginNewTerm(
                     terms.getMax(),

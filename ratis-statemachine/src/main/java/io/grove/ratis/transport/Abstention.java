@@ -12,8 +12,8 @@ import java.util.function.LongSupplier;
  *   <li>A leader that could not commit has the longest log, and would win the next election. For a minute, it stands
  *       only after the others have had three election timeouts to elect one of themselves. It cannot abstain entirely,
  *       because it may be the only member that can win.
- *   <li>Ratis repeats an election that a leader has requested without a pre-vote, until the voters respond. A member
- *       that can only receive connections would raise its term forever, and so depose every new leader.
+ *   <li>Ratis repeats an election that a leader has requested without a pre-vote, until the voters respond (RB-22). A
+ *       member that can only receive connections would raise its term forever, and so depose every new leader.
  * </ul>
  */
 public final class Abstention {

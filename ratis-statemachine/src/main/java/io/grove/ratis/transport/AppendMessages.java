@@ -104,7 +104,7 @@ final class AppendMessages {
 
     /**
      * Builds Ratis's request, with one correction. If the leader knows nothing about a follower yet, Ratis reports the
-     * first entry as committed without identifying it, and the follower would commit another leader's entry.
+     * first entry as committed without identifying it, and the follower would commit another leader's entry (RB-06).
      */
     private AppendEntriesRequestProto request(List<LogEntryProto> entries, @Nullable TermIndex previous) {
         AppendEntriesRequestProto request = appender.getLeaderState()
@@ -167,7 +167,7 @@ final class AppendMessages {
             next = Math.min(next, Math.max(earliest, next - AppendWindow.REQUESTS_MAX));
         }
         // A non-voter's next index is taken from its heartbeat reply, because a joining member empties its log when it
-        // restarts. Ratis would notice that only at the next write.
+        // restarts. Ratis would notice that only at the next write (RB-38).
         boolean isIdleListener =
                 !sent.hasEntries() && !Candidacy.isVoter(appender.getServer().getRaftConf(), follower.getId());
         follower.setNextIndex(isIdleListener ? next : nextAfterInconsistency.applyAsLong(sent.firstIndex(), next));

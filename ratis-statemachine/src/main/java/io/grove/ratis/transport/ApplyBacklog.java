@@ -10,9 +10,9 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.RaftServer;
 
 /**
- * Limits the entries that a follower has received and not applied. Ratis keeps them all in the heap, and a leader sends
- * them faster than they are applied, also while a snapshot is being loaded. Delaying the replies applies backpressure,
- * because the leader stops when its {@link AppendWindow} is full. Thread-safe.
+ * Limits the entries that a follower has received and not applied. Ratis keeps them all in the heap (RB-24), and a
+ * leader sends them faster than they are applied, also while a snapshot is being loaded. Delaying the replies applies
+ * backpressure, because the leader stops when its {@link AppendWindow} is full. Thread-safe.
  */
 final class ApplyBacklog {
     private static final long BYTES_MAX = 8 << 20;

@@ -15,11 +15,11 @@ import org.apache.ratis.util.LifeCycle;
 /**
  * Decides whether this member stands for election. In Raft, every voter of either half of a joint member list stands,
  * because it may be the only one whose log can win. In Ratis a voter of one half does not: it starts in a state without
- * elections, stays a listener, or shuts down as a candidate. So role and election timer are derived here from the
- * newest list, whenever that may have changed.
+ * elections, stays a listener (RB-28), or shuts down as a candidate. So role and election timer are derived here from
+ * the newest list, whenever that may have changed.
  *
  * <p>Only a member that may stand has a timer. When a listener becomes a voter, Ratis would otherwise wait under its
- * lock for the timer's thread, which may wait for the same lock.
+ * lock for the timer's thread, which may wait for the same lock (RB-32).
  *
  * <p>Thread-safe.
  */
@@ -82,7 +82,7 @@ public final class Candidacy {
 
     /**
      * Whether this member may stand for election. A member that is being added must not: while it receives the log, it
-     * passes through member lists in which an earlier member with its id was a voter, or the only voter.
+     * passes through member lists in which an earlier member with its id was a voter, or the only voter (RB-31).
      */
     private boolean mayStand() {
         return role() == RaftPeerRole.FOLLOWER && !isJoining.getAsBoolean();
@@ -115,9 +115,9 @@ public final class Candidacy {
      *
      * <ul>
      *   <li>The old listeners are left out. A new leader would send to a promoted member twice, fail on that, and keep
-     *       the role without ever leading.
-     *   <li>On the departing voter, the halves are swapped. If it wins, its first entry is the old list, which reverts
-     *       the removal.
+     *       the role without ever leading (RB-30).
+     *   <li>On the departing voter, the halves are swapped (RB-29). If it wins, its first entry is the old list, which
+     *       reverts the removal.
      * </ul>
      */
     private void correctList() {

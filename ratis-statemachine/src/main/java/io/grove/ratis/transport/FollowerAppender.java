@@ -232,8 +232,8 @@ final class FollowerAppender extends LogAppenderBase {
 
     /**
      * Whether the follower has been removed. A leader that is elected during a removal keeps the removed member as a
-     * follower. That member could get the only log that can win, with a list in which it cannot be a candidate; and its
-     * id could not be added again in this term.
+     * follower (RB-35). That member could get the only log that can win, with a list in which it cannot be a candidate;
+     * and its id could not be added again in this term.
      */
     private boolean isRemoved() {
         return !getLeaderState().isFollowerBootstrapping(getFollower())

@@ -16,8 +16,8 @@ import org.apache.ratis.server.raftlog.RaftLog;
  * Appends a leader's entries to this follower's log, and truncates conflicting entries safely.
  *
  * <p>Until the disk has removed the end of the log, Ratis treats the removed entries as synced, and would count them
- * toward a commit if this member became leader. This class therefore returns, and the caller releases the division's
- * lock, only when a truncation is complete. A {@link LogCut} records the truncation for the next start.
+ * toward a commit if this member became leader (RB-04). This class therefore returns, and the caller releases the
+ * division's lock, only when a truncation is complete. A {@link LogCut} records the truncation for the next start.
  */
 final class FollowerLog {
     /**
@@ -74,8 +74,8 @@ final class FollowerLog {
         // The request is repeated only if it was accepted. Otherwise the shortened request could be accepted, and would
         // truncate the log without these precautions.
         if (reply.join().getResult() == AppendResult.SUCCESS) {
-            // Truncation also makes Ratis forget any member lists in the request, so the new entries are appended
-            // again. This time nothing is truncated.
+            // Truncation also makes Ratis forget any member lists in the request (RB-39), so the new entries are
+            // appended again. This time nothing is truncated.
             reply = ratis.appendEntriesAsync(from(cut, request));
         }
         LogCut.end(logDirectory);
@@ -98,7 +98,7 @@ final class FollowerLog {
 
     /**
      * Whether the log already has all these entries, and a later member list, which Ratis would forget if it appended
-     * them again.
+     * them again (RB-40).
      */
     private static boolean isBeforeList(RaftServer.Division division, AppendEntriesRequestProto request) {
         TermIndex last = lastOf(request);

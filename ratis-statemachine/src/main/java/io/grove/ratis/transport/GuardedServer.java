@@ -33,10 +33,10 @@ import org.apache.ratis.util.function.CheckedSupplier;
  * acted on it. Ratis guards its state with one lock, the division's monitor. These steps begin under that lock:
  *
  * <ul>
- *   <li><b>Append.</b> Ratis checks the leader's term under the lock, but appends after releasing it. If a vote or a
- *       newer leader intervened, an entry of the old term would be acknowledged, or would overwrite a newer entry. This
- *       class holds the lock until the entries are in the log, and replies NOT_LEADER if the term has changed before
- *       they were on disk.
+ *   <li><b>Append.</b> Ratis checks the leader's term under the lock, but appends after releasing it (RB-01). If a vote
+ *       or a newer leader intervened, an entry of the old term would be acknowledged, or would overwrite a newer entry.
+ *       This class holds the lock until the entries are in the log, and replies NOT_LEADER if the term has changed
+ *       before they were on disk.
  *   <li><b>Truncation.</b> See {@link FollowerLog}.
  *   <li><b>Term and vote.</b> See {@link TermGuard}. No reply states a term or a vote that is not on disk.
  *   <li><b>Snapshot.</b> See {@link SnapshotReceiver}.
@@ -174,7 +174,7 @@ final class GuardedServer
         if (division.getInfo().isListener()
                 && request.getEntriesList().stream().anyMatch(LogEntryProto::hasConfigurationEntry)) {
             // Stops the election timer that Ratis gives a new listener, because a promotion to voter would wait for the
-            // timer's thread.
+            // timer's thread (RB-32).
             candidacy(division).update();
         }
         try {
@@ -197,7 +197,7 @@ final class GuardedServer
             if (term != request.getLeaderTerm()) {
                 return notLeader(reply, term);
             }
-            // After a truncation, Ratis treats entries as synced up to the previous end of the log.
+            // After a truncation, Ratis treats entries as synced up to the previous end of the log (RB-04).
             if (request.getEntriesCount() > 0 && division.getRaftLog().getFlushIndex() < reply.getMatchIndex()) {
                 throw new IOException("entry " + reply.getMatchIndex() + " is not on the disk yet");
             }

@@ -87,7 +87,7 @@ public final class Incarnations {
 
     /**
      * Keeps a member that is being added from voting. While it receives the log, it passes through member lists in
-     * which an earlier member with its id had a vote, and Ratis would let it vote with a partial log.
+     * which an earlier member with its id had a vote, and Ratis would let it vote with a partial log (RB-31).
      */
     void requireVoter(RaftServer.Division division) throws IOException {
         if (isJoining()) {

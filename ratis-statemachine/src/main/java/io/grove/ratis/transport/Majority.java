@@ -83,7 +83,7 @@ public final class Majority {
     }
 
     /**
-     * Whether a majority has replied to requests of this term that were sent after this time.
+     * Whether a majority has replied to requests of this term that were sent after this time (RB-11).
      * @param witness one member's statement of its current term, which counts as its reply; null for none
      */
     boolean hasReplied(RaftServer.Division division, long term, long sinceNanos, @Nullable TermAck witness) {

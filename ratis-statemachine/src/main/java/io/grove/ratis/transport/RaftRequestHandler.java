@@ -78,7 +78,7 @@ final class RaftRequestHandler implements CallServer.RequestHandler {
 
     /**
      * Appends entries. When a leader resends entries that Ratis already has in memory, Ratis acknowledges them
-     * immediately, although they may not be synced yet. So each reply waits for all earlier appends.
+     * immediately, although they may not be synced yet (RB-03). So each reply waits for all earlier appends.
      */
     private synchronized CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request)
             throws IOException {

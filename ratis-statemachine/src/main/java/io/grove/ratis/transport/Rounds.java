@@ -17,10 +17,10 @@ import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Read index rounds: the {@link Majority} confirmations for which reads wait. The thread that begins a round sends its
- * heartbeats, and only to as many voters as it needs: those that replied most recently. {@link RoundBeats} brings in
- * the others when these are silent. A member that requests a round counts in it through its {@link TermAck}, so that
- * with three voters a follower's request needs no heartbeat at all.
+ * Read index rounds: the {@link Majority} confirmations for which reads wait (RB-11). The thread that begins a round
+ * sends its heartbeats, and only to as many voters as it needs: those that replied most recently. {@link RoundBeats}
+ * brings in the others when these are silent. A member that requests a round counts in it through its {@link TermAck},
+ * so that with three voters a follower's request needs no heartbeat at all.
  *
  * <p>Thread-safe; its lock is a leaf lock.
  */

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets only the next chunk of a snapshot transfer reach Ratis. Ratis rejects any other chunk after it has counted the
- * request as in progress, and never counts it as complete, which disables the follower's election timer. Not
+ * request as in progress, and never counts it as complete, which disables the follower's election timer (RB-23). Not
  * thread-safe.
  */
 final class SnapshotChunks {

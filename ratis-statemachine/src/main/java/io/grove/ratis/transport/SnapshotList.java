@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The member list that travels with a snapshot. In Raft it is the list at the end of the snapshot, and takes effect
- * with the snapshot. A Ratis leader sends its newest list, committed or not. The follower adopts it from every chunk,
- * even one that it rejects; and if the list is from after the snapshot's end, the next entries remove it again, so that
- * the list from before the snapshot returns.
+ * with the snapshot. A Ratis leader sends its newest list, committed or not (RB-42). The follower adopts it from every
+ * chunk, even one that it rejects (RB-41); and if the list is from after the snapshot's end, the next entries remove it
+ * again, so that the list from before the snapshot returns.
  *
  * <p>Ratis does not keep the list at the end of a snapshot. A later one is as safe if it is committed: a majority of
  * its voters has that entry, and does not elect a member that lacks it.
@@ -65,8 +65,8 @@ final class SnapshotList {
 
     /**
      * Truncates entries that conflict with the snapshot. Ratis may keep them, and would treat a list among them as the
-     * newest at the next start. Every term begins with a list, so all entries from the snapshot's list to its end have
-     * its term.
+     * newest at the next start (RB-43). Every term begins with a list, so all entries from the snapshot's list to its
+     * end have its term.
      */
     private static void removeOverruled(RaftServer.Division follower, long listIndex, TermIndex last)
             throws IOException {

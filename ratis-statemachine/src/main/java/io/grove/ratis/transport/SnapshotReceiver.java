@@ -18,7 +18,7 @@ import org.apache.ratis.util.LifeCycle;
 /**
  * Receives the leader's snapshot in chunks, and installs it in one step under the division's lock. A snapshot whose
  * last entry is already in this member's log is not installed: Ratis would forget later entries that are not on disk
- * yet. If the installation fails, the state machine resumes. Thread-safe.
+ * yet (RB-05). If the installation fails, the state machine resumes (RB-12). Thread-safe.
  */
 final class SnapshotReceiver {
     /** Prefix of the directories in which Ratis collects the chunks. */
@@ -91,7 +91,7 @@ final class SnapshotReceiver {
         }
     }
 
-    /** Removes the remains of interrupted transfers: all except the transfer with this ID. */
+    /** Removes the remains of interrupted transfers (RB-13): all except the transfer with this ID. */
     private static void removeParts(RaftServer.Division division, String id) throws IOException {
         File[] parts = division.getRaftStorage()
                 .getStorageDir()

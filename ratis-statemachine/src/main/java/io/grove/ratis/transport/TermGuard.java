@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
  * Keeps this member's term and vote from being forgotten. Ratis can lose them in three ways:
  *
  * <ul>
- *   <li>Its election thread writes them without the division's lock, and so can overwrite a later term or vote. Here a
- *       request that may change them first ends the candidacy, and waits for that thread. A new candidacy does not pass
- *       its pre-vote while such a request is being handled, or that thread is still running.
- *   <li>It writes them only when they change in memory, so it never repeats a failed write.
- *   <li>It does not sync the directory, so a power failure can revert the file.
+ *   <li>Its election thread writes them without the division's lock, and so can overwrite a later term or vote (RB-09).
+ *       Here a request that may change them first ends the candidacy, and waits for that thread. A new candidacy does
+ *       not pass its pre-vote while such a request is being handled, or that thread is still running.
+ *   <li>It writes them only when they change in memory, so it never repeats a failed write (RB-10).
+ *   <li>It does not sync the directory, so a power failure can revert the file (RB-08).
  * </ul>
  *
  * <p>{@link #sync} corrects the last two. Thread-safe; no method may be called with the division's lock.
@@ -170,8 +170,8 @@ final class TermGuard {
 
     /**
      * Ends a candidacy whose vote is neither written nor being synced. Ratis's election thread exits if that write
-     * fails, and the member would stay a candidate forever. On a frozen volume the thread is still running, and is
-     * awaited.
+     * fails, and the member would stay a candidate forever (RB-20). On a frozen volume the thread is still running, and
+     * is awaited.
      */
     void endFailedCandidacy(RaftServer.Division division) throws IOException {
         if (isUnwrittenCandidate(division) && !hasTemporaryFile(division)) {

@@ -17,8 +17,8 @@ import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides how long this member waits for votes. A round of requests has no deadline: it lasts as long as a voter is
- * working on its reply, so slow disks and distance only make it longer.
+ * Decides how long this member waits for votes. A round of requests has no deadline (RB-19): it lasts as long as a
+ * voter is working on its reply, so slow disks and distance only make it longer.
  *
  * <p>That wait could be endless if a voter's disk has stalled, although the other voters are a majority. So a request
  * that has failed is repeated meanwhile. And a round becomes <i>contested</i> when a voter rejects this member, because
@@ -111,7 +111,7 @@ final class VoteRounds {
 
     /**
      * Sends one of this member's requests. Its own vote is synced meanwhile, and before any reply is returned, so that
-     * Ratis counts only votes that are on disk.
+     * Ratis counts only votes that are on disk (RB-08).
      */
     RequestVoteReplyProto ask(
             RaftServer.Division division, TermGuard terms, RequestVoteRequestProto request, Exchange exchange)

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Handles vote requests. In Raft a member votes by terms and logs alone, because its member list may be old: the
  * candidate may have been added, or this member promoted, while it was away. Ratis votes only if both are voters of its
- * own list. Ratis decides those requests, and this class decides the others. Thread-safe.
+ * own list (RB-27). Ratis decides those requests, and this class decides the others. Thread-safe.
  */
 final class Votes {
     private static final Logger LOG = LoggerFactory.getLogger(Votes.class);
@@ -60,7 +60,7 @@ final class Votes {
             }
         }
         // The shutdown flag is cleared: a Ratis leader would order a candidate that is not among its voters to shut
-        // down, even a listener whose promotion was lost.
+        // down, even a listener whose promotion was lost (RB-33).
         return ((RaftServerProtocol) division)
                 .requestVote(request).toBuilder().clearShouldShutdown().build();
     }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Log states that a crash can leave behind, and states that indicate corruption. */
+/** Log states that a crash can leave behind, and states that indicate corruption (RB-15). */
 class LogCheckTest {
     private static final int DATA_BYTES = 2_000;
     private static final int ZEROS = 8_192;

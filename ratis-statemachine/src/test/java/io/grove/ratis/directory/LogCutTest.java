@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A member stopped while truncating its log to remove entries that a new leader did not have. */
+/** A member stopped while truncating its log to remove entries that a new leader did not have (RB-14). */
 class LogCutTest {
     private static final int FIRST_REMOVED = 4;
 

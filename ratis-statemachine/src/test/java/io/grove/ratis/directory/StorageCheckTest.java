@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The startup check of the stored term against a log whose entries are of term 3. */
+/** The startup check of the stored term against a log whose entries are of term 3 (RB-10). */
 class StorageCheckTest {
     @TempDir
     Path group;

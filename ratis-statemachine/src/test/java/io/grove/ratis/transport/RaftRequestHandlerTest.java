@@ -103,7 +103,7 @@ class RaftRequestHandlerTest {
                 responses.reply(new Frame(RaftCall.INSTALL_SNAPSHOT.code(), request.toByteArray()));
     }
 
-    /** Ratis immediately acknowledges entries that it already has in memory. */
+    /** RB-03: Ratis immediately acknowledges entries that it already has in memory. */
     @Test
     void resentEntriesAreAcknowledgedOnceOnDisk() throws IOException {
         CompletableFuture<AppendEntriesReplyProto> disk = new CompletableFuture<>();
@@ -158,7 +158,7 @@ class RaftRequestHandlerTest {
         assertThat(first).isNotDone();
     }
 
-    /** Ratis would reject such a chunk, and leave the follower without an election timer. */
+    /** RB-23: Ratis would reject such a chunk, and leave the follower without an election timer. */
     @Test
     void chunksAfterFailedChunkDoNotReachRatis() throws IOException {
         part("a", 0, false);
