@@ -39,8 +39,8 @@ class Rb04StaleFlushIndexTest {
             disk.awaitArrival();
 
             // A correct log may delay the new entry until the truncation is complete.
-            boolean isInLog = Scenario.holdsWithin(
-                    Duration.ofSeconds(10), () -> n1.log().contains(TermIndex.valueOf(2, 1)));
+            boolean isInLog =
+                    Scenario.holdsWithin(Duration.ofSeconds(10), () -> n1.log().contains(TermIndex.valueOf(2, 1)));
             long flushIndex = n1.log().getFlushIndex();
             expect(
                     !isInLog || flushIndex < 1,

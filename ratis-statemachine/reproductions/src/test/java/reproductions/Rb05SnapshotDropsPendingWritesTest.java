@@ -46,7 +46,8 @@ class Rb05SnapshotDropsPendingWritesTest {
             n1.append(leader.append(snapshot, entry(1, 2)));
 
             // The wait separates this bug from RB-03, in which the entry is written after the reply.
-            boolean isWritten = Scenario.holdsWithin(Duration.ofSeconds(5), () -> n1.log().getFlushIndex() >= 2);
+            boolean isWritten =
+                    Scenario.holdsWithin(Duration.ofSeconds(5), () -> n1.log().getFlushIndex() >= 2);
             expect(isWritten, "n1 acknowledged entry 2, but never wrote it");
         }
     }

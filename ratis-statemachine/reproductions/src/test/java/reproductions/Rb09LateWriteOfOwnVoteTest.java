@@ -38,13 +38,16 @@ class Rb09LateWriteOfOwnVoteTest {
             RaftStorageMetadataFile metadata = n1.division().getRaftStorage().getMetadataFile();
             Gate disk = cluster.newGate();
             Internals.set(metadata, "file", new SlowFile(n1.currentDirectory().resolve("raft-meta"), disk));
-            cluster.network().intercept(Call::isVote, call -> Replies.vote(call, call.vote().getPreVote()));
+            cluster.network()
+                    .intercept(
+                            Call::isVote, call -> Replies.vote(call, call.vote().getPreVote()));
             n1.expireElectionTimer();
             disk.awaitArrival();
 
             CompletableFuture<Boolean> first = Scenario.inBackground(() -> votesInTerm2(n1, "n2"));
             // A correct server may delay the vote until the candidate's write is complete.
-            Scenario.holdsWithin(Duration.ofSeconds(10), () -> metadata.getMetadata().getTerm() == 2);
+            Scenario.holdsWithin(
+                    Duration.ofSeconds(10), () -> metadata.getMetadata().getTerm() == 2);
             disk.open();
             Scenario.require(Scenario.await(first), "n1 votes for n2");
             cluster.stop("n1");

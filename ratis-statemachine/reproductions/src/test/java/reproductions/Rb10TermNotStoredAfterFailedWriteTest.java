@@ -33,7 +33,8 @@ class Rb10TermNotStoredAfterFailedWriteTest {
 
             // A directory with the name of the temporary file makes the write fail, as a full disk would.
             Path obstacle = Files.createDirectory(n1.currentDirectory().resolve("raft-meta.tmp"));
-            boolean hasFailed = Scenario.await(n1.raft().appendEntriesAsync(request).handle((reply, e) -> e != null));
+            boolean hasFailed =
+                    Scenario.await(n1.raft().appendEntriesAsync(request).handle((reply, e) -> e != null));
             Scenario.require(hasFailed, "the first request fails");
             Files.deleteIfExists(obstacle);
             n1.append(request);

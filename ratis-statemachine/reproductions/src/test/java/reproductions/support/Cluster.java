@@ -110,8 +110,9 @@ public final class Cluster implements AutoCloseable {
     /** A server that a bug has deadlocked cannot stop, which must not change the test's outcome. */
     @Override
     public void close() {
-        List<CompletableFuture<Void>> stops =
-                List.copyOf(network.servers.keySet()).stream().map(this::stopAsync).toList();
+        List<CompletableFuture<Void>> stops = List.copyOf(network.servers.keySet()).stream()
+                .map(this::stopAsync)
+                .toList();
         network.openGates();
         Scenario.holdsWithin(CLOSE_TIMEOUT, () -> stops.stream().allMatch(CompletableFuture::isDone));
     }
