@@ -11,13 +11,17 @@ import org.apache.ratis.server.leader.LogAppender;
 /**
  * Marks every member in a leader's member list as caught up. Ratis marks only the members that it adds as voters, and
  * clears the mark when a follower's thread fails. Every later addition waits for an unmarked member, even a dead one;
- * that member's replies commit nothing meanwhile; and the leader ignores its higher term.
+ * that member's replies commit nothing meanwhile; and the leader ignores its higher term (RB-37).
+ *
+ * <p>The mark is set by a non-public method of {@code FollowerInfoImpl}, and the followers are known only to the
+ * non-public {@code LeaderStateImpl}.
  */
 public final class CaughtUpMarks {
-    private static final RatisMethod GET_ROLE = new RatisMethod("RaftServerImpl", "getRole");
-    private static final RatisMethod GET_LEADER = new RatisMethod("RoleInfo", "getLeaderState");
-    private static final RatisMethod GET_APPENDERS = new RatisMethod("LeaderStateImpl", "getLogAppenders");
-    private static final RatisMethod MARK = new RatisMethod("FollowerInfoImpl", "catchUp");
+    private static final RatisMethod GET_ROLE = new RatisMethod("impl.RaftServerImpl", "RoleInfo", "getRole");
+    private static final RatisMethod GET_LEADER = new RatisMethod("impl.RoleInfo", "Optional", "getLeaderState");
+    private static final RatisMethod GET_APPENDERS =
+            new RatisMethod("impl.LeaderStateImpl", "Stream", "getLogAppenders");
+    private static final RatisMethod MARK = new RatisMethod("impl.FollowerInfoImpl", "void", "catchUp");
 
     private CaughtUpMarks() {}
 

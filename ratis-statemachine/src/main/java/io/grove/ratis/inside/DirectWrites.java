@@ -17,6 +17,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Replaces each file that Ratis's log writer opens with a {@link DirectLogFile}. A sequential write spends half of its
  * latency on reaching the disk, which takes longer through the page cache. Used only by the log writer thread.
+ *
+ * <p>It follows private fields from {@code SegmentedRaftLog} to the {@code BufferedWriteChannel} of the open file, reads
+ * the file's name there, and replaces the channel.
  */
 public final class DirectWrites {
     private static final Logger LOG = LoggerFactory.getLogger(DirectWrites.class);
@@ -30,7 +33,16 @@ public final class DirectWrites {
     /** The largest write that bypasses the page cache. For longer writes the cache's overhead is negligible. */
     private static final int WRITE_BYTES_MAX = 256 << 10;
 
-    private static final String CHANNEL = "fileChannel";
+    private static final String WRITER = "raftlog.segmented.BufferedWriteChannel";
+
+    private static final RatisField LOG_WORKER =
+            new RatisField("raftlog.segmented.SegmentedRaftLog", "SegmentedRaftLogWorker", "fileLogWorker");
+    private static final RatisField STREAM =
+            new RatisField("raftlog.segmented.SegmentedRaftLogWorker", "SegmentedRaftLogOutputStream", "out");
+    private static final RatisField STREAM_WRITER =
+            new RatisField("raftlog.segmented.SegmentedRaftLogOutputStream", "BufferedWriteChannel", "out");
+    private static final RatisField CHANNEL = new RatisField(WRITER, "FileChannel", "fileChannel");
+    private static final RatisField NAME = new RatisField(WRITER, "String", "name");
 
     private final RaftServer.Division division;
     private @Nullable ByteBuffer blocks;
@@ -76,8 +88,8 @@ public final class DirectWrites {
     private void replaceChannel() throws IOException {
         Object writer = writerOf(division);
         if (writer == null
-                || !(RatisFields.read(writer, CHANNEL) instanceof FileChannel cached)
-                || !(RatisFields.read(writer, "name") instanceof String name)) {
+                || !(CHANNEL.read(writer) instanceof FileChannel cached)
+                || !(NAME.read(writer) instanceof String name)) {
             throw inaccessible();
         }
         current = cached;
@@ -95,7 +107,7 @@ public final class DirectWrites {
                 directOption());
         try {
             FileChannel file = new DirectLogFile(cached, direct, memory);
-            if (!RatisFields.replace(writer, CHANNEL, file)) {
+            if (!CHANNEL.replace(writer, file)) {
                 throw inaccessible();
             }
             current = file;
@@ -107,8 +119,7 @@ public final class DirectWrites {
 
     /** Ratis's buffered writer for the open file. */
     private static @Nullable Object writerOf(RaftServer.Division division) {
-        Object worker = RatisFields.read(division.getRaftLog(), "fileLogWorker");
-        return RatisFields.read(RatisFields.read(worker, "out"), "out");
+        return STREAM_WRITER.read(STREAM.read(LOG_WORKER.read(division.getRaftLog())));
     }
 
     private static UnsupportedOperationException inaccessible() {

@@ -19,28 +19,34 @@ import org.jspecify.annotations.Nullable;
 /**
  * Gives access to a Ratis server's private election state: its role, its election timer, its vote, and the member list
  * in memory. This class decides nothing. Methods that change the state need the division's lock.
+ *
+ * <p>It calls non-public methods of {@code RaftServerImpl}, {@code RoleInfo} and {@code ServerState}, reads two of their
+ * fields, and builds a member list with the internal class {@code ServerImplUtils}. The corrections of RB-08 to RB-10,
+ * RB-20 and RB-27 to RB-32 need this access.
  */
 public final class ElectionState {
-    private static final String SERVER = "RaftServerImpl";
-    private static final String ROLE = "RoleInfo";
-    private static final String STATE = "ServerState";
+    private static final String SERVER = "impl.RaftServerImpl";
+    private static final String ROLE = "impl.RoleInfo";
+    private static final String STATE = "impl.ServerState";
     private static final String REASON = "the member list";
 
-    private static final RatisMethod GET_ROLE = new RatisMethod(SERVER, "getRole");
-    private static final RatisMethod GET_STATE = new RatisMethod(SERVER, "getState");
-    private static final RatisMethod SET_ROLE = new RatisMethod(SERVER, "setRole", RaftPeerRole.class, Object.class);
-    private static final RatisMethod FOLLOW =
-            new RatisMethod(SERVER, "changeToFollowerAndPersistMetadata", long.class, boolean.class, Object.class);
-    private static final RatisMethod GET_TIMER = new RatisMethod(ROLE, "getFollowerState");
-    private static final RatisMethod STOP_TIMER = new RatisMethod(ROLE, "shutdownFollowerState");
+    private static final RatisMethod GET_ROLE = new RatisMethod(SERVER, "RoleInfo", "getRole");
+    private static final RatisMethod GET_STATE = new RatisMethod(SERVER, "ServerState", "getState");
+    private static final RatisMethod SET_ROLE = new RatisMethod(SERVER, "void", "setRole", "RaftPeerRole", "Object");
+    private static final RatisMethod FOLLOW = new RatisMethod(
+            SERVER, "CompletableFuture", "changeToFollowerAndPersistMetadata", "long", "boolean", "Object");
+    private static final RatisMethod GET_TIMER = new RatisMethod(ROLE, "Optional", "getFollowerState");
+    private static final RatisMethod STOP_TIMER = new RatisMethod(ROLE, "CompletableFuture", "shutdownFollowerState");
     private static final RatisMethod START_TIMER =
-            new RatisMethod(ROLE, "startFollowerState", RatisMethod.type(SERVER), Object.class);
-    private static final RatisMethod GET_LAST_ENTRY = new RatisMethod(STATE, "getLastEntry");
-    private static final RatisMethod GET_VOTE = new RatisMethod(STATE, "getVotedFor");
-    private static final RatisMethod SET_VOTE = new RatisMethod(STATE, "grantVote", RaftPeerId.class);
-    private static final RatisMethod PERSIST = new RatisMethod(STATE, "persistMetadata");
-    private static final RatisMethod DROP_LISTS = new RatisMethod(STATE, "truncate", long.class);
-    private static final RatisMethod ADD_LIST = new RatisMethod(STATE, "setRaftConf", RaftConfiguration.class);
+            new RatisMethod(ROLE, "void", "startFollowerState", "RaftServerImpl", "Object");
+    private static final RatisMethod GET_LAST_ENTRY = new RatisMethod(STATE, "TermIndex", "getLastEntry");
+    private static final RatisMethod GET_VOTE = new RatisMethod(STATE, "RaftPeerId", "getVotedFor");
+    private static final RatisMethod SET_VOTE = new RatisMethod(STATE, "void", "grantVote", "RaftPeerId");
+    private static final RatisMethod PERSIST = new RatisMethod(STATE, "void", "persistMetadata");
+    private static final RatisMethod DROP_LISTS = new RatisMethod(STATE, "void", "truncate", "long");
+    private static final RatisMethod ADD_LIST = new RatisMethod(STATE, "void", "setRaftConf", "RaftConfiguration");
+    private static final RatisField LIFE_CYCLE = new RatisField(SERVER, "LifeCycle", "lifeCycle");
+    private static final RatisField LISTS = new RatisField(STATE, "ConfigurationManager", "configurationManager");
 
     private final RaftServer.Division division;
     private final Object role;
@@ -58,7 +64,7 @@ public final class ElectionState {
 
     /** Ends the state STARTING, in which Ratis neither votes nor stands for election. */
     public void finishStart() {
-        ((LifeCycle) field(division, "lifeCycle"))
+        ((LifeCycle) read(LIFE_CYCLE, division))
                 .compareAndTransition(LifeCycle.State.STARTING, LifeCycle.State.RUNNING);
     }
 
@@ -90,7 +96,7 @@ public final class ElectionState {
         long index = division.getRaftConf().getLogEntryIndex();
         RaftConfiguration list = ServerImplUtils.newRaftConfiguration(voters, listeners, index, oldVoters, List.of());
         // Readers take this monitor, so they never see the previous list between these two calls.
-        synchronized (field(state, "configurationManager")) {
+        synchronized (read(LISTS, state)) {
             DROP_LISTS.call(state, index);
             ADD_LIST.call(state, list);
         }
@@ -137,7 +143,7 @@ public final class ElectionState {
         }
     }
 
-    private static Object field(Object owner, String name) {
-        return Objects.requireNonNull(RatisFields.read(owner, name), name);
+    private static Object read(RatisField field, Object target) {
+        return Objects.requireNonNull(field.read(target), field::toString);
     }
 }

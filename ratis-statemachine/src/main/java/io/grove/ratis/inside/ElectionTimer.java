@@ -16,15 +16,20 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>A follower waits this long for its leader.
- *   <li>A candidate waits this long for votes, which slow disks exceed. Here it has no deadline, so its election ends
- *       when the transport has answered or failed each vote request.
- *   <li>An idle leader steps down when its majority has been silent this long, even during its own pause. Here that
- *       limit can be raised, so that Grove's own check decides.
+ *   <li>A candidate waits this long for votes, which slow disks exceed (RB-19). Here it has no deadline, so its
+ *       election ends when the transport has answered or failed each vote request (RB-22).
+ *   <li>An idle leader steps down when its majority has been silent this long, even during its own pause (RB-18).
+ *       Here that limit can be raised, so that Grove's own check decides.
  * </ul>
+ *
+ * <p>To do so, it replaces the private field in which {@code RaftServerImpl} keeps its timeouts.
  */
 public final class ElectionTimer {
     /** Ratis needs a deadline that fits into an int, in milliseconds. */
     private static final TimeDuration NO_DEADLINE = TimeDuration.valueOf(1, TimeUnit.DAYS);
+
+    private static final RatisField PROPERTIES =
+            new RatisField("impl.RaftServerImpl", "DivisionProperties", "divisionProperties");
 
     private ElectionTimer() {}
 
@@ -36,7 +41,7 @@ public final class ElectionTimer {
     /** Must be called before the server starts. If the JVM rejects the change, candidates keep Ratis's deadline. */
     public static void install(RaftServer.Division division) {
         BooleanSupplier isCandidate = division.getInfo()::isCandidate;
-        RatisFields.replace(division, "divisionProperties", new Timeouts(division.properties(), division.getInfo()));
+        PROPERTIES.replace(division, new Timeouts(division.properties(), division.getInfo()));
         if (division.getRaftServer().getProperties() instanceof FirstTimeouts first) {
             first.isCandidate = isCandidate;
         }
