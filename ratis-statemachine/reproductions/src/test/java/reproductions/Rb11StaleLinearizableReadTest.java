@@ -40,6 +40,7 @@ class Rb11StaleLinearizableReadTest {
             cluster.network().isolate("n1");
             n2.elect();
             n2.write("new");
+            Scenario.require(n1.info().isLeader(), "n1 has not noticed the new leader");
 
             CompletableFuture<RaftClientReply> read = n1.readAsync();
             boolean isAnswered = Scenario.holdsWithin(Duration.ofSeconds(10), read::isDone)

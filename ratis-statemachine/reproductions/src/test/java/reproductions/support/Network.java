@@ -26,6 +26,10 @@ public final class Network {
 
     public record Rule(Predicate<Call> matches, Handler handler) {}
 
+    private static final Handler DROP = call -> {
+        throw new IOException("The call was dropped");
+    };
+
     final Map<String, RaftServer> servers = new ConcurrentHashMap<>();
     private final Deque<Rule> rules = new ConcurrentLinkedDeque<>();
     private final List<Gate> gates = new CopyOnWriteArrayList<>();
@@ -43,10 +47,9 @@ public final class Network {
         rules.remove(rule);
     }
 
+    /** Also drops the replies to matching calls that were sent without a rule, and are still in flight. */
     public Rule drop(Predicate<Call> matches) {
-        return intercept(matches, call -> {
-            throw new IOException("The request was dropped");
-        });
+        return intercept(matches, DROP);
     }
 
     /** Drops all calls between these servers and the others. */
@@ -97,7 +100,7 @@ public final class Network {
                 .filter(rule -> rule.matches().test(call))
                 .map(Rule::handler)
                 .findFirst()
-                .orElse(this::deliver);
+                .orElse(this::deliverUnlessDropped);
         try {
             return Scenario.inBackground(() -> handler.handle(call)).get();
         } catch (ExecutionException e) {
@@ -106,6 +109,14 @@ public final class Network {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException();
         }
+    }
+
+    /** A reply must not cross a partition that has begun meanwhile: it could carry a term from the other side. */
+    private Message deliverUnlessDropped(Call call) throws Exception {
+        Message reply = deliver(call);
+        boolean isDropped = rules.stream()
+                .anyMatch(rule -> rule.handler() == DROP && rule.matches().test(call));
+        return isDropped ? DROP.handle(call) : reply;
     }
 
     Gate newGate() {
