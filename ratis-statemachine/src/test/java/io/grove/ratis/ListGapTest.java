@@ -4,6 +4,7 @@ import static io.grove.ratis.ListEntries.entry;
 import static io.grove.ratis.PlayedPeers.N2;
 import static io.grove.ratis.PlayedPeers.N3;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.grove.machine.MachineState;
@@ -201,5 +202,22 @@ class ListGapTest {
         assertThat(voters()).isEqualTo("1 2 3");
         assertThat(peers.division.getRaftLog().contains(TermIndex.valueOf(1, 4)))
                 .isEqualTo(isKept);
+    }
+
+    /** RB-48: A directory in place of the log file makes the truncation fail, which Ratis ignores. */
+    @Test
+    void aSnapshotIsNotInstalledIfTheConflictingEntriesStayOnDisk() throws Exception {
+        start("guarded");
+        append(N2, 1, SECOND, entry(1, 2, "1 2 3"), entry(1, 3, "1 2 3 > 1 2"), entry(1, 4, "1 2"));
+        Path current =
+                peers.division.getRaftStorage().getStorageDir().getCurrentDir().toPath();
+        Files.move(current.resolve("log_inprogress_0"), directory.resolve("moved"));
+        Files.createDirectory(current.resolve("log_inprogress_0"));
+        InstallSnapshotRequestProto request = snapshot(2, TermIndex.valueOf(2, 3), entry(2, 2, "1 2 3"));
+
+        assertThatThrownBy(() -> line.install(request)).hasMessageContaining("could not be truncated");
+
+        assertThat(peers.failures).isNotEmpty();
+        assertThat(LogCut.interrupted(current)).hasValue(2);
     }
 }

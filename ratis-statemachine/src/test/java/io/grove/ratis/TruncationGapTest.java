@@ -7,9 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.grove.ratis.transport.LogCut;
 import io.grove.ratis.transport.PeerLine;
 import io.grove.ratis.transport.SocketRpcType;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Future;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -86,6 +88,22 @@ class TruncationGapTest {
 
         assertThat(truncated).succeedsWithin(TestGroup.LIMIT);
         assertThatThrownBy(first::get).hasMessageContaining("entry 1 is not on the disk yet");
+    }
+
+    /** RB-48: A directory in place of the log file makes the truncation fail, which Ratis ignores. */
+    @Test
+    void aFailedTruncationStopsTheMemberAndKeepsItsMarker() throws Exception {
+        Path current =
+                peers.division.getRaftStorage().getStorageDir().getCurrentDir().toPath();
+        Path segment = current.resolve("log_inprogress_0");
+        Files.move(segment, directory.resolve("moved"));
+        Files.createDirectory(segment);
+
+        Future<AppendEntriesReplyProto> replacing = append(KEPT);
+
+        await().atMost(TestGroup.LIMIT).until(() -> !peers.failures.isEmpty() || replacing.isDone());
+        assertThat(peers.failures).isNotEmpty();
+        assertThat(LogCut.interrupted(current)).hasValue(1);
     }
 
     /** Sends the entry of term 2 that follows {@code previous}. */

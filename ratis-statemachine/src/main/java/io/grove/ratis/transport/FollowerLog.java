@@ -3,6 +3,7 @@ package io.grove.ratis.transport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -20,6 +21,8 @@ import org.apache.ratis.server.raftlog.RaftLog;
  * division's lock, only when a truncation is complete. A {@link LogCut} records the truncation for the next start.
  */
 final class FollowerLog {
+    private static final long ALIVE_CHECK_MS = 100;
+
     /**
      * Whether a truncation is complete but its {@link LogCut} marker file still exists. Guarded by the division's lock.
      */
@@ -67,7 +70,7 @@ final class FollowerLog {
         }
         // If the append fails, the log has failed and the member stops: the truncation may be partial, so its marker
         // file stays.
-        isCutNoted = reply.handle((done, failure) -> failure == null).join();
+        isCutNoted = succeeds(reply, division, cut);
         if (!isCutNoted) {
             return reply;
         }
@@ -81,6 +84,20 @@ final class FollowerLog {
         LogCut.end(logDirectory);
         isCutNoted = false;
         return reply;
+    }
+
+    /** Waits for the reply. After a failed truncation, Ratis closes the division instead of replying (RB-48). */
+    private static boolean succeeds(CompletableFuture<?> reply, RaftServer.Division division, long cut)
+            throws IOException {
+        while (!reply.isDone()) {
+            if (!division.getInfo().isAlive()) {
+                throw LogCut.fail(division, cut);
+            }
+            reply.handle((done, failure) -> true)
+                    .completeOnTimeout(false, ALIVE_CHECK_MS, TimeUnit.MILLISECONDS)
+                    .join();
+        }
+        return !reply.isCompletedExceptionally();
     }
 
     /** The request without its entries before an index, which may have been committed meanwhile. */

@@ -80,6 +80,9 @@ final class SnapshotList {
         if (cut < end) {
             LogCut.begin(LogCut.directoryOf(follower), cut);
             log.truncate(cut).join();
+            if (log.getFlushIndex() >= cut) {
+                throw LogCut.fail(follower, cut);
+            }
             LogCut.end(LogCut.directoryOf(follower));
         }
     }

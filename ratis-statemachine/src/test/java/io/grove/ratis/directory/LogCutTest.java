@@ -38,15 +38,15 @@ class LogCutTest {
     }
 
     /**
-     * Truncates in Ratis's order: deletes whole files, the open file last, then shortens a file, then renames that
-     * file.
+     * Truncates in Ratis's order: deletes whole files from the newest to the oldest, then shortens a file, then renames
+     * that file.
      */
     private void stopAfter(int steps) throws IOException {
         if (steps > 0) {
-            Files.delete(directory.resolve("log_6-8"));
+            Files.delete(directory.resolve("log_inprogress_9"));
         }
         if (steps > 1) {
-            Files.delete(directory.resolve("log_inprogress_9"));
+            Files.delete(directory.resolve("log_6-8"));
         }
         Path shortened = directory.resolve("log_3-5");
         if (steps > 2) {
@@ -76,6 +76,18 @@ class LogCutTest {
             LogCheck.run(directory, -1, 3, (index, bytes, from, length) -> {});
             Files.delete(directory.resolve("log_3-3"));
         }
+    }
+
+    /** RB-48: Ratis has ignored the truncation's failure, and begun a file for the new entries beside the old ones. */
+    @Test
+    void nextStartCompletesAFailedTruncation() throws Exception {
+        write("log_inprogress_4", 4, 0);
+
+        LogCheck.run(directory, -1, 3, (index, bytes, from, length) -> {});
+
+        assertThat(LogFiles.list(directory))
+                .extracting(LogFile::first, LogFile::last)
+                .containsExactly(tuple(0L, Optional.of(2L)), tuple(3L, Optional.of(3L)));
     }
 
     /** Committed entries are never truncated, so this is corruption that looks like a truncation. */
