@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import reproductions.support.Cluster;
 import reproductions.support.Members;
-import reproductions.support.PlayedMembers;
+import reproductions.support.PlayedFollowers;
 import reproductions.support.Requests;
 import reproductions.support.Scenario;
 import reproductions.support.Server;
@@ -31,7 +31,7 @@ class Rb30NoLeaderDuringPromotionTest {
     void theWinnerOfAnElectionLeads(@TempDir Path directory) throws Exception {
         Members before = voters("n1", "n2").withListeners("n3");
         try (Cluster cluster = new Cluster(directory, before)) {
-            PlayedMembers.play(cluster, "n2", "n3");
+            PlayedFollowers.play(cluster, "n2", "n3");
             Server n1 = cluster.start("n1");
             LogEntryProto promotion = jointConfiguration(1, 1, before, voters("n1", "n2", "n3"));
             n1.append(new Requests("n2", "n1", 1).append(null, configuration(1, 0, before), promotion));

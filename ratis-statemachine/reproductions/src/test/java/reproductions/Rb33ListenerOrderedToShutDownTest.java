@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import reproductions.support.Cluster;
 import reproductions.support.Members;
-import reproductions.support.PlayedMembers;
+import reproductions.support.PlayedFollowers;
 import reproductions.support.Requests;
 import reproductions.support.Server;
 
@@ -29,7 +29,7 @@ class Rb33ListenerOrderedToShutDownTest {
     void aLeaderDoesNotOrderItsListenerToShutDown(@TempDir Path directory) throws Exception {
         Members members = voters("n1", "n2").withListeners("n3");
         try (Cluster cluster = new Cluster(directory, members)) {
-            PlayedMembers.play(cluster, "n2");
+            PlayedFollowers.play(cluster, "n2");
             Server n1 = cluster.start("n1");
             n1.append(new Requests("n2", "n1", 1).append(null, configuration(1, 0, members)));
             n1.elect();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import reproductions.support.Cluster;
 import reproductions.support.Members;
-import reproductions.support.PlayedMembers;
+import reproductions.support.PlayedFollowers;
 import reproductions.support.Requests;
 import reproductions.support.Scenario;
 import reproductions.support.Server;
@@ -53,7 +53,7 @@ class Rb35AppenderOfRemovedMemberTest {
     }
 
     private static Server completeRemovalOfN3(Cluster cluster) throws IOException {
-        PlayedMembers.play(cluster, "n2", "n3");
+        PlayedFollowers.play(cluster, "n2", "n3");
         Server n1 = cluster.start("n1");
         LogEntryProto removal = jointConfiguration(1, 1, ALL, voters("n1", "n2"));
         n1.append(new Requests("n2", "n1", 1).append(null, configuration(1, 0, ALL), removal));

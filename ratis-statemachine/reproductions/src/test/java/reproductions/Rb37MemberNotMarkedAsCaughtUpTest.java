@@ -21,7 +21,7 @@ import reproductions.support.Call;
 import reproductions.support.Cluster;
 import reproductions.support.Internals;
 import reproductions.support.Members;
-import reproductions.support.PlayedMembers;
+import reproductions.support.PlayedFollowers;
 import reproductions.support.Replies;
 import reproductions.support.Scenario;
 import reproductions.support.Server;
@@ -43,7 +43,7 @@ class Rb37MemberNotMarkedAsCaughtUpTest {
             // The leader checks the progress of an addition after each maximum election timeout without events.
             cluster.setElectionTimeout(Duration.ofMillis(500), Duration.ofSeconds(1));
             RaftServerConfigKeys.setStagingTimeout(cluster.properties(), TimeDuration.valueOf(5, TimeUnit.SECONDS));
-            PlayedMembers.play(cluster, "n2", "n3");
+            PlayedFollowers.play(cluster, "n2", "n3");
             Server n1 = cluster.start("n1");
             Scenario.await("n1 leads", () -> n1.info().isLeaderReady());
             // The listener n2 fails as soon as it has caught up, and the leader has appended the joint configuration.
@@ -63,7 +63,7 @@ class Rb37MemberNotMarkedAsCaughtUpTest {
     @Test
     void aHigherTermDeposesTheLeaderAfterAnAppenderHasRestarted(@TempDir Path directory) throws Exception {
         try (Cluster cluster = new Cluster(directory, voters("n1", "n2"))) {
-            PlayedMembers.play(cluster, "n2");
+            PlayedFollowers.play(cluster, "n2");
             Server n1 = cluster.start("n1");
             n1.elect();
             restartAppender(n1);

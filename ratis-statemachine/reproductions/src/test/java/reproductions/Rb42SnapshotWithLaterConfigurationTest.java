@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import reproductions.support.Call;
 import reproductions.support.Cluster;
 import reproductions.support.Members;
-import reproductions.support.PlayedMembers;
+import reproductions.support.PlayedFollowers;
 import reproductions.support.Requests;
 import reproductions.support.Scenario;
 import reproductions.support.Server;
@@ -91,7 +91,7 @@ class Rb42SnapshotWithLaterConfigurationTest {
 
     /** The log of n1 has a write after the snapshot, and then the configuration with which n1 begins its term. */
     private static Server electLeaderWithSnapshot(Cluster cluster) throws IOException {
-        PlayedMembers.play(cluster, "n2", "n4");
+        PlayedFollowers.play(cluster, "n2", "n4");
         Server n1 = cluster.start("n1");
         Requests earlierLeader = new Requests("n2", "n1", 1);
         n1.raft()

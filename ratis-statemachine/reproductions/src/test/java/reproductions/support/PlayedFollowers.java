@@ -1,8 +1,10 @@
 package reproductions.support;
 
 import java.io.IOException;
+import java.util.List;
+import java.util.function.Predicate;
 
-/** Plays all other members as healthy followers. Rules that a test adds afterwards take precedence. */
+/** Plays other members as healthy followers. Rules that a test adds afterwards take precedence. */
 public final class PlayedFollowers {
     private PlayedFollowers() {}
 
@@ -14,9 +16,19 @@ public final class PlayedFollowers {
         return server;
     }
 
-    /** Grants every vote, and acknowledges every append. */
+    /** Plays all members that the running servers call. */
     public static void play(Cluster cluster) {
-        cluster.network().intercept(Call::isVote, call -> Replies.vote(call, true));
-        cluster.network().intercept(Call::isAppend, Replies::appended);
+        play(cluster, id -> true);
+    }
+
+    public static void play(Cluster cluster, String... ids) {
+        play(cluster, List.of(ids)::contains);
+    }
+
+    /** The played members grant every vote, and acknowledge every append. */
+    private static void play(Cluster cluster, Predicate<String> isPlayed) {
+        cluster.network()
+                .intercept(call -> call.isVote() && isPlayed.test(call.to()), call -> Replies.vote(call, true));
+        cluster.network().intercept(call -> call.isAppend() && isPlayed.test(call.to()), Replies::appended);
     }
 }

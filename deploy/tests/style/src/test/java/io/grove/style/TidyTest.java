@@ -22,8 +22,11 @@ class TidyTest {
             "|deploy/bench/(Handover|History|Policy).java|deploy/helm/tests/runner/Witness.java|deploy/tests/site/.*";
     private static final String OWN_CLOCK =
             ".*/io/grove/(server/time|client|cli|ensemble|migration|tools|deploy|bench)/.*" + MEASURING;
+    /** These tests sleep only to give a simulated network its latency. */
+    private static final String SIMULATING_LATENCY = "|ratis-statemachine/reproductions/.*/Rb(19|21)\\w+.java";
+
     private static final String MAY_SLEEP =
-            ".*/src/main/.*/io/grove/(cli|ensemble|migration|tools|deploy|bench)/.*" + MEASURING;
+            ".*/src/main/.*/io/grove/(cli|ensemble|migration|tools|deploy|bench)/.*" + MEASURING + SIMULATING_LATENCY;
 
     /**
      * Matches paths outside the client library. The library must not use the JDK's shared timer thread, because the
