@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
  * Replaces each file that Ratis's log writer opens with a {@link DirectLogFile}. A sequential write spends half of its
  * latency on reaching the disk, which takes longer through the page cache. Used only by the log writer thread.
  *
- * <p>It follows private fields from {@code SegmentedRaftLog} to the {@code BufferedWriteChannel} of the open file, reads
- * the file's name there, and replaces the channel.
+ * <p>It follows private fields from {@code SegmentedRaftLog} to the {@code BufferedWriteChannel} of the open file,
+ * reads the file's name there, and replaces the channel.
  */
 public final class DirectWrites {
     private static final Logger LOG = LoggerFactory.getLogger(DirectWrites.class);

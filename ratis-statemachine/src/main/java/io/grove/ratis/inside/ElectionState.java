@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  * Gives access to a Ratis server's private election state: its role, its election timer, its vote, and the member list
  * in memory. This class decides nothing. Methods that change the state need the division's lock.
  *
- * <p>It calls non-public methods of {@code RaftServerImpl}, {@code RoleInfo} and {@code ServerState}, reads two of their
- * fields, and builds a member list with the internal class {@code ServerImplUtils}. The corrections of RB-08 to RB-10,
- * RB-20 and RB-27 to RB-32 need this access.
+ * <p>It calls non-public methods of {@code RaftServerImpl}, {@code RoleInfo} and {@code ServerState}, reads two of
+ * their fields, and builds a member list with the internal class {@code ServerImplUtils}. The corrections of RB-08 to
+ * RB-10, RB-20 and RB-27 to RB-32 need this access.
  */
 public final class ElectionState {
     private static final String SERVER = "impl.RaftServerImpl";
