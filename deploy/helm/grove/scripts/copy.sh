@@ -3,7 +3,8 @@
 # spread. The modification time of the file `copied` is the start of the last complete round, which the backup process
 # reports.
 trap 'exit 0' TERM
-# When rclone has not listed the bucket, it tries to create it, which most S3 credentials do not permit.
+# Stop rclone from trying to create the bucket, which most S3 credentials do not permit. It would try that in each round
+# that does not list the remote.
 export RCLONE_S3_NO_CHECK_BUCKET="${RCLONE_S3_NO_CHECK_BUCKET:-true}"
 notes="${TMPDIR:-/tmp}"
 cd "$COPY_FOLDER"

@@ -32,8 +32,8 @@ my $stops = qr/^(?:TSTP|TTIN|TTOU)$/;
 my $harmless = qr/$stops|^(?:CONT|WINCH|URG|INFO)$/;
 my $dumps_core = qr/^(?:QUIT|ILL|TRAP|ABRT|BUS|FPE|SEGV|XCPU|XFSZ|SYS)$/;
 
-# The seconds to wait before forwarding a signal. `timeout` and systemd signal this process first and the other
-# processes a moment later, and the program must not receive the signal twice.
+# The seconds to wait before forwarding a signal. `timeout` and systemd signal the program directly, a moment after this
+# process. The wait lets this process notice that, and not deliver the signal a second time.
 my $SIGNAL_DELAY = 0.05;
 
 # The longest wait in select, in seconds. Perl runs signal handlers only between operations, so a signal that arrives
