@@ -205,19 +205,20 @@ class ListGapTest {
     }
 
     /** RB-48: A directory in place of the log file makes the truncation fail, which Ratis ignores. */
-    @Test
-    void aSnapshotIsNotInstalledIfTheConflictingEntriesStayOnDisk() throws Exception {
+    @ParameterizedTest(name = "{1}")
+    @CsvSource({"2, the file is shortened", "0, the file is deleted"})
+    void aSnapshotIsNotInstalledIfTheConflictingEntriesStayOnDisk(long cut, String unused) throws Exception {
         start("guarded");
         append(N2, 1, SECOND, entry(1, 2, "1 2 3"), entry(1, 3, "1 2 3 > 1 2"), entry(1, 4, "1 2"));
         Path current =
                 peers.division.getRaftStorage().getStorageDir().getCurrentDir().toPath();
         Files.move(current.resolve("log_inprogress_0"), directory.resolve("moved"));
-        Files.createDirectory(current.resolve("log_inprogress_0"));
-        InstallSnapshotRequestProto request = snapshot(2, TermIndex.valueOf(2, 3), entry(2, 2, "1 2 3"));
+        Files.createDirectories(current.resolve("log_inprogress_0/obstacle"));
+        InstallSnapshotRequestProto request = snapshot(2, TermIndex.valueOf(2, 3), entry(2, cut, "1 2 3"));
 
         assertThatThrownBy(() -> line.install(request)).hasMessageContaining("could not be truncated");
 
         assertThat(peers.failures).isNotEmpty();
-        assertThat(LogCut.interrupted(current)).hasValue(2);
+        assertThat(LogCut.interrupted(current)).hasValue(cut);
     }
 }

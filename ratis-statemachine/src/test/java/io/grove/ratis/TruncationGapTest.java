@@ -106,6 +106,22 @@ class TruncationGapTest {
         assertThat(LogCut.interrupted(current)).hasValue(1);
     }
 
+    /** RB-48: After a failed deletion, Ratis would acknowledge the leader's retry without writing it. */
+    @Test
+    void aFailedDeletionOfAWholeFileStopsTheMember() throws Exception {
+        Path current =
+                peers.division.getRaftStorage().getStorageDir().getCurrentDir().toPath();
+        Path segment = current.resolve("log_inprogress_0");
+        Files.move(segment, directory.resolve("moved"));
+        Files.createDirectories(segment.resolve("obstacle"));
+
+        Future<AppendEntriesReplyProto> replacing = send(peers.append(N3, 2, null, 1));
+
+        assertThat(replacing).failsWithin(TestGroup.LIMIT);
+        await().atMost(TestGroup.LIMIT).until(() -> !peers.failures.isEmpty());
+        assertThat(LogCut.interrupted(current)).hasValue(0);
+    }
+
     /** Sends the entry of term 2 that follows {@code previous}. */
     private Future<AppendEntriesReplyProto> append(TermIndex previous) {
         return send(peers.append(N3, 2, previous, previous.getIndex() + 2));

@@ -63,20 +63,20 @@ final class FollowerLog {
         } catch (IOException e) {
             // A rejected request has truncated nothing, so the truncation marker is removed: the member keeps its
             // entries.
-            if (log.isOpened() && log.contains(firstRemoved)) {
+            if (isIntact(log, firstRemoved)) {
                 LogCut.end(logDirectory);
             }
             throw e;
         }
-        // If the append fails, the log has failed and the member stops: the truncation may be partial, so its marker
-        // file stays.
-        isCutNoted = succeeds(reply, division, cut);
-        if (!isCutNoted) {
-            return reply;
+        boolean isAnswered = succeeds(reply, division, cut);
+        if (!isAnswered && !isIntact(log, firstRemoved)) {
+            // The truncation may be partial, so its marker file stays.
+            throw LogCut.fail(division, cut);
         }
+        isCutNoted = true;
         // The request is repeated only if it was accepted. Otherwise the shortened request could be accepted, and would
         // truncate the log without these precautions.
-        if (reply.join().getResult() == AppendResult.SUCCESS) {
+        if (isAnswered && reply.join().getResult() == AppendResult.SUCCESS) {
             // Truncation also makes Ratis forget any member lists in the request (RB-39), so the new entries are
             // appended again. This time nothing is truncated.
             reply = ratis.appendEntriesAsync(from(cut, request));
@@ -86,7 +86,11 @@ final class FollowerLog {
         return reply;
     }
 
-    /** Waits for the reply. After a failed truncation, Ratis closes the division instead of replying (RB-48). */
+    private static boolean isIntact(RaftLog log, TermIndex firstRemoved) {
+        return log.isOpened() && log.contains(firstRemoved);
+    }
+
+    /** Waits for the reply. After a failed truncation, Ratis may close the division instead of replying (RB-48). */
     private static boolean succeeds(CompletableFuture<?> reply, RaftServer.Division division, long cut)
             throws IOException {
         while (!reply.isDone()) {

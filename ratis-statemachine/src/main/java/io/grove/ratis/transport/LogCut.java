@@ -51,8 +51,8 @@ public final class LogCut {
     }
 
     /**
-     * Stops the member after a truncation has failed, and returns the exception for the current request. Ratis ignores
-     * such a failure, so its files no longer match its entries (RB-48). The next start completes the truncation.
+     * Stops the member after a truncation has failed, and returns the exception for the current request. Ratis would
+     * continue with files that do not match its entries (RB-48). The next start completes the truncation.
      */
     static IOException fail(RaftServer.Division division, long index) {
         IOException failure = new IOException("the log could not be truncated at entry " + index);

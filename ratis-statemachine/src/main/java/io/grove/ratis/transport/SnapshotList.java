@@ -79,8 +79,11 @@ final class SnapshotList {
         }
         if (cut < end) {
             LogCut.begin(LogCut.directoryOf(follower), cut);
-            log.truncate(cut).join();
-            if (log.getFlushIndex() >= cut) {
+            boolean hasFailed = log.truncate(cut)
+                    .handle((index, failure) -> failure != null)
+                    .join();
+            // Ratis reports only some failures, but only a complete truncation lowers the flush index.
+            if (hasFailed || log.getFlushIndex() >= cut) {
                 throw LogCut.fail(follower, cut);
             }
             LogCut.end(LogCut.directoryOf(follower));
