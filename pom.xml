@@ -144,7 +144,7 @@
     <errorprone.tests>-Xplugin:ErrorProne ${errorprone.off} -Xep:NullAway:OFF -XepExcludedPaths:.*/generated-test-sources/.*</errorprone.tests>
     <errorprone.programs>${errorprone.tests} -Xep:DefaultPackage:OFF</errorprone.programs>
 
-    <!-- true only while the baseline is being refreshed: docs/internals/quality-gates.md. -->
+    <!-- true only while the baseline is being refreshed: deploy/release/README.md. -->
     <buf.breaking.skip>false</buf.breaking.skip>
 
     <!-- Where generated protobuf code goes; compiled apart from ours and never linted. -->

@@ -65,6 +65,7 @@
         <include>deploy/tests/site/README.md</include>
         <include>deploy/helm/grove/values.yaml</include>
         <include>deploy/kubernetes/**</include>
+        <include>ratis-statemachine/reproductions/README.md</include>
       </includes>
     </fileSet>
     <fileSet>

@@ -13,9 +13,12 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code .ci/test-class} in a small checkout, in which a test in one module uses a class of another. */
+@EnabledOnOs(OS.LINUX)
 class TestClassScriptTest {
     private static final String ANSWER = "library/src/main/java/sample/Answer.java";
 
