@@ -218,7 +218,7 @@ class ListGapTest {
 
         assertThatThrownBy(() -> line.install(request)).hasMessageContaining("could not be truncated");
 
-        assertThat(peers.failures).isNotEmpty();
+        await().atMost(TestGroup.LIMIT).until(() -> !peers.failures.isEmpty());
         assertThat(LogCut.interrupted(current)).hasValue(cut);
     }
 }

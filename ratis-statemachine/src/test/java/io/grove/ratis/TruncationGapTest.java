@@ -101,8 +101,8 @@ class TruncationGapTest {
 
         Future<AppendEntriesReplyProto> replacing = append(KEPT);
 
-        await().atMost(TestGroup.LIMIT).until(() -> !peers.failures.isEmpty() || replacing.isDone());
-        assertThat(peers.failures).isNotEmpty();
+        assertThat(replacing).failsWithin(TestGroup.LIMIT);
+        await().atMost(TestGroup.LIMIT).until(() -> !peers.failures.isEmpty());
         assertThat(LogCut.interrupted(current)).hasValue(1);
     }
 
