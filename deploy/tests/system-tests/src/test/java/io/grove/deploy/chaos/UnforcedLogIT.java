@@ -25,14 +25,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A chaos campaign detects members that do not fsync their log: power failures lose acknowledged writes, and the
- * checker reports the loss. The test runs the shipped members under eatmydata, which makes fsync a no-op.
+ * checker reports the loss. The test runs the shipped members under eatmydata, which makes fsync a no-op, and
+ * without direct I/O, whose writes would reach the disk even so.
  *
  * <p>Takes four minutes: {@code bash .ci/run unforced-log}.
  */
 @Tag("long")
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 class UnforcedLogIT {
-    /** With this seed, the first power cut hits the leader, and the second hits all members. */
+    /** With this seed, two of the three power cuts hit all members. */
     private static final long SEED = 10_387;
 
     private static final Duration ROUND = Duration.ofSeconds(10);
@@ -44,6 +45,7 @@ class UnforcedLogIT {
     void requireTools() {
         assumeTrue(Disks.arePossible(), "needed: " + Equipment.need(Theme.POWER));
         assumeTrue(Tool.has("eatmydata"), "eatmydata is needed, Debian's package of this name");
+        assumeTrue(Tool.has("cc"), "a C compiler is needed");
     }
 
     @Test
@@ -63,14 +65,17 @@ class UnforcedLogIT {
      * would refuse to start, and the checker would find nothing.
      */
     private Launcher unforced() throws Exception {
+        String noDirectIo = directory.resolve("no-direct-io.so").toString();
+        Tool.run("cc", "-shared", "-fPIC", "-o", noDirectIo, "src/test/resources/faults/no-direct-io.c", "-ldl");
         Path script = directory.resolve("unforced");
-        Files.writeString(script, """
+        Files.writeString(
+                script, """
                 #!/bin/sh
                 for flag; do
                   case "$flag" in --data=*) rm -f "${flag#--data=}/grove.memory" ;; esac
                 done
-                exec eatmydata '%s' "$@"
-                """.formatted(Distribution.launcher().script()));
+                LD_PRELOAD='%s' exec eatmydata '%s' "$@"
+                """.formatted(noDirectIo, Distribution.launcher().script()));
         assertThat(script.toFile().setExecutable(true)).isTrue();
         return new Launcher(script).shortLived();
     }
