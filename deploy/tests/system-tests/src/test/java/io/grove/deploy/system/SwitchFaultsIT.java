@@ -75,7 +75,10 @@ class SwitchFaultsIT {
             MovingZooKeeper.Run run = move(old, 1, "kill -STOP " + all + "; kill -9 " + all);
 
             assertThat(run.exitCode()).as(run.output()).isOne();
-            assertThat(run.output()).contains("may not have arrived");
+            // The servers' monitors notice the stops one after another, so the reason depends on how many have.
+            assertThat(run.output())
+                    .contains("This command has not let Grove serve")
+                    .containsAnyOf("may not have arrived", "do not stop the rest of ZooKeeper");
             Distribution.longDeadline().await("the stops", () -> stopped(old) == MovingZooKeeper.SERVERS.size());
             assertZooKeeperRecovers(old);
         }
