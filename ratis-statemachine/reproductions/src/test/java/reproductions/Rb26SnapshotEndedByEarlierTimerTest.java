@@ -24,8 +24,8 @@ import reproductions.support.Server;
  * <p>Expected: a snapshot request fails with a timeout only when its own timeout has passed.
  *
  * <p>Actual: {@code SnapshotManagementRequestHandler.takingSnapshotAsync} never cancels a request's timer, and
- * {@code timeout} fails whichever request is pending when the timer expires. The caller is told that the snapshot has
- * failed, although the state machine completes it.
+ * {@code timeout} fails whichever request is pending when the timer expires. The caller gets an error for the
+ * snapshot, although the state machine completes it.
  */
 class Rb26SnapshotEndedByEarlierTimerTest {
     private static final Duration FIRST_TIMEOUT = Duration.ofSeconds(3);

@@ -18,7 +18,7 @@ import reproductions.support.Server;
 /**
  * RB-33: A leader orders a listener of its own configuration to shut down.
  *
- * <p>Expected: only a member that has been removed is told to shut down. A listener can become a candidate through a
+ * <p>Expected: a leader orders only a removed member to shut down. A listener can become a candidate through a
  * promotion that was never committed, and that the current leader does not have.
  *
  * <p>Actual: {@code RaftServerImpl.shouldSendShutdown} looks for the candidate only among the voters. It sets
