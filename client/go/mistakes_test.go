@@ -20,6 +20,7 @@ const mistakeTimeout = 5 * time.Second
 type mistake struct {
 	Name, Call, Path string
 	Settings         struct{ Servers, CA, Cert, Key, User, Password, TokenFile string }
+	Waits            bool
 	Error            []string
 }
 
@@ -36,9 +37,16 @@ func TestMistakes(t *testing.T) {
 		t.Fatal(err)
 	}
 	begin(t)
+	for _, one := range cases {
+		if !one.Waits {
+			t.Run(one.Name+"/"+one.Call, one.run)
+		}
+	}
 	var running grove.Tasks
 	for _, one := range cases { // With t.Parallel, only as many cases as there are cores would run at a time.
-		running.Go(func() { t.Run(one.Name+"/"+one.Call, one.run) })
+		if one.Waits {
+			running.Go(func() { t.Run(one.Name+"/"+one.Call, one.run) })
+		}
 	}
 	running.Wait()
 }

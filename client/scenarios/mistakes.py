@@ -101,6 +101,7 @@ def cases(values: dict[str, str]) -> Iterator[dict[str, Any]]:
                 "settings": {name: string.Template(row[name]).substitute(values) for name in SETTINGS if name in row},
                 "call": call,
                 "path": row.get("path", f"/row-{number}-{call}"),
+                "waits": row.get("waits", False),
                 "error": [string.Template(pattern).substitute(literals) for pattern in row.get("error", [])],
             }
 

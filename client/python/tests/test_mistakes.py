@@ -62,5 +62,7 @@ async def deviation(case: dict[str, Any]) -> str | None:
 
 
 async def test_each_mistake_fails_with_its_cause(cases: list[dict[str, Any]]) -> None:
-    deviations = [*filter(None, await asyncio.gather(*map(deviation, cases)))]
+    outcomes = [await deviation(case) for case in cases if not case["waits"]]
+    outcomes += await asyncio.gather(*(deviation(case) for case in cases if case["waits"]))
+    deviations = [*filter(None, outcomes)]
     assert not deviations, "\n".join(deviations)

@@ -32,6 +32,7 @@ interface Case {
   >;
   readonly call: keyof typeof CALLS;
   readonly path: string;
+  readonly waits: boolean;
   readonly error: readonly string[];
 }
 
@@ -86,7 +87,11 @@ void describe("mistakes", { concurrency: true }, () => {
       const line = await createInterface(servers.stdout)[Symbol.asyncIterator]().next();
       assert.ok(!line.done, "the servers did not start");
       const cases = JSON.parse(line.value) as Case[];
-      await Promise.all(cases.map((each) => t.test(`${each.name}: ${each.call}`, CASE_LIMIT, () => check(each))));
+      const begin = (each: Case): Promise<void> => t.test(`${each.name}: ${each.call}`, CASE_LIMIT, () => check(each));
+      for (const each of cases.filter(({ waits }) => !waits)) {
+        await begin(each);
+      }
+      await Promise.all(cases.filter(({ waits }) => waits).map(begin));
     } finally {
       servers.stdin.end();
       await exited;

@@ -28,20 +28,28 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 
 /** The Java client runs the shared table of mistakes. The sessionless reader runs its {@code exists} cases, too. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MistakesIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final long CASE_LIMIT_SECONDS = 25;
     private static final ExecutorService THREADS = Executors.newCachedThreadPool();
 
     private static Process servers;
+    private static List<Struct> rows;
+
+    private record Case(String name, Struct row, Callable<Boolean> isAsExpected) {}
 
     @BeforeAll
     static void start() throws Exception {
@@ -52,6 +60,12 @@ class MistakesIT {
                         Distribution.launcher().script().toString())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
+        String line = servers.inputReader(UTF_8).readLine();
+        assertThat(line).as("the cases").isNotNull();
+        rows = Json.read(line, ListValue.newBuilder()).getValuesList().stream()
+                .map(Value::getStructValue)
+                .toList();
+        rows.stream().filter(row -> patterns(row).isEmpty()).forEach(MistakesIT::warmUp);
     }
 
     @AfterAll
@@ -62,22 +76,37 @@ class MistakesIT {
     }
 
     @TestFactory
-    List<DynamicTest> eachMistakeIsNamed() throws Exception {
-        String line = servers.inputReader(UTF_8).readLine();
-        assertThat(line).as("the cases").isNotNull();
-        List<Struct> rows = Json.read(line, ListValue.newBuilder()).getValuesList().stream()
-                .map(Value::getStructValue)
+    @Order(1)
+    List<DynamicTest> casesThatEndPromptly() {
+        return cases(false)
+                .map(each -> dynamicTest(each.name(), () -> check(each, begin(each))))
                 .toList();
-        rows.stream().filter(row -> patterns(row).isEmpty()).forEach(MistakesIT::warmUp);
+    }
+
+    @TestFactory
+    @Order(2)
+    List<DynamicTest> casesThatWaitForTheirTimeout() {
         List<DynamicTest> tests = new ArrayList<>();
-        for (Struct row : rows) {
-            String call = Json.string(row, "call");
-            tests.add(begin(row, call, () -> withSession(row)));
-            if (call.equals("exists")) {
-                tests.add(begin(row, "exists without a session", () -> withoutSession(row)));
-            }
+        for (Case each : cases(true).toList()) {
+            Future<Object> outcome = begin(each);
+            tests.add(dynamicTest(each.name(), () -> check(each, outcome)));
         }
         return tests;
+    }
+
+    private static Stream<Case> cases(boolean waits) {
+        return rows.stream()
+                .filter(row -> row.getFieldsOrThrow("waits").getBoolValue() == waits)
+                .flatMap(MistakesIT::casesOf);
+    }
+
+    private static Stream<Case> casesOf(Struct row) {
+        String call = Json.string(row, "call");
+        String name = Json.string(row, "name") + ": " + call;
+        Case withSession = new Case(name, row, () -> withSession(row));
+        return call.equals("exists")
+                ? Stream.of(withSession, new Case(name + " without a session", row, () -> withoutSession(row)))
+                : Stream.of(withSession);
     }
 
     /** Connects once without a time limit, so that cold JVMs on a slow machine do not cause a timeout. */
@@ -91,23 +120,23 @@ class MistakesIT {
         return row.getFieldsOrThrow("error").getListValue().getValuesList();
     }
 
-    /** Starts a case now, so that all cases wait for their timeouts together. */
-    private static DynamicTest begin(Struct row, String call, Callable<Boolean> isAsExpected) {
-        Future<Object> outcome = THREADS.submit(() -> {
+    /** Starts a case. Its outcome is the call's result or its exception. */
+    private static Future<Object> begin(Case each) {
+        return THREADS.submit(() -> {
             try {
-                return isAsExpected.call();
+                return each.isAsExpected().call();
             } catch (CompletionException e) {
                 return e.getCause();
             } catch (RuntimeException e) {
                 return e;
             }
         });
-        String name = Json.string(row, "name") + ": " + call;
-        return dynamicTest(name, () -> check(name, row, outcome.get(CASE_LIMIT_SECONDS, TimeUnit.SECONDS)));
     }
 
-    private static void check(String name, Struct row, Object outcome) {
-        List<Value> patterns = patterns(row);
+    private static void check(Case each, Future<Object> running) throws Exception {
+        Object outcome = running.get(CASE_LIMIT_SECONDS, TimeUnit.SECONDS);
+        String name = each.name();
+        List<Value> patterns = patterns(each.row());
         if (patterns.isEmpty()) {
             assertThat(outcome).as(name).isEqualTo(true);
             return;
