@@ -1,15 +1,18 @@
 # Copies the new files of a continuous backup to remote storage with rclone. Backup files never change, so comparing
 # file names is enough to find the new ones. Nothing on the remote is deleted or overwritten, so local damage does not
-# spread. The modification time of the file `copied` is the start of the last complete round, which the backup process
-# reports.
+# spread.
+#
+# The script copies in rounds, two seconds apart. After each complete round, it sets the modification time of the file
+# `copied` to the start of that round. The backup process reads this time and reports it.
 trap 'exit 0' TERM
-# Stop rclone from trying to create the bucket, which most S3 credentials do not permit. It would try that in each round
-# that does not list the remote.
+# Most S3 credentials do not permit creating a bucket, so stop rclone from trying. It would otherwise try whenever it
+# runs with --no-traverse.
 export RCLONE_S3_NO_CHECK_BUCKET="${RCLONE_S3_NO_CHECK_BUCKET:-true}"
 notes="${TMPDIR:-/tmp}"
 cd "$COPY_FOLDER"
 : >"$notes/done"
-# Only the first round lists the remote, because most files may already be there after a restart.
+# After a restart, most files may already be on the remote, so let rclone list it. After the first successful copy, only
+# new files remain, so later rounds skip the listing with --no-traverse.
 listing=--no-traverse=false
 while true; do
   touch "$notes/begun"

@@ -32,8 +32,8 @@ my $stops = qr/^(?:TSTP|TTIN|TTOU)$/;
 my $harmless = qr/$stops|^(?:CONT|WINCH|URG|INFO)$/;
 my $dumps_core = qr/^(?:QUIT|ILL|TRAP|ABRT|BUS|FPE|SEGV|XCPU|XFSZ|SYS)$/;
 
-# The seconds to wait before forwarding a signal. `timeout` and systemd signal the program directly, a moment after this
-# process. The wait lets this process notice that, and not deliver the signal a second time.
+# How long to wait before forwarding a signal, in seconds. `timeout` and systemd signal this process first, and then
+# also the program. The delay lets this process detect that case, so that the program does not get the signal twice.
 my $SIGNAL_DELAY = 0.05;
 
 # The longest wait in select, in seconds. Perl runs signal handlers only between operations, so a signal that arrives

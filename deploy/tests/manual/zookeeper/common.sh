@@ -1,5 +1,6 @@
 # shellcheck shell=bash
-# Shared functions for the setup and cleanup scripts of the pages about migrating from ZooKeeper.
+# Shared functions for testing the manual's pages about migrating from ZooKeeper. The scripts in ../situations and
+# ../cleanups use them before and after the commands of a page.
 set -euo pipefail
 
 # Prints the ZooKeeper connection string for the three machines whose names start with $1 (zk or grove).
