@@ -220,5 +220,8 @@ class ListGapTest {
 
         await().atMost(TestGroup.LIMIT).until(() -> !peers.failures.isEmpty());
         assertThat(LogCut.interrupted(current)).hasValue(cut);
+        assertThatThrownBy(() -> line.install(request))
+                .as("a retry before the process has exited")
+                .hasMessageContaining("could not be truncated");
     }
 }

@@ -106,20 +106,43 @@ class TruncationGapTest {
         assertThat(LogCut.interrupted(current)).hasValue(1);
     }
 
-    /** RB-48: After a failed deletion, Ratis would acknowledge the leader's retry without writing it. */
+    /** RB-48: A directory that is not empty makes the deletion of the log file fail. */
     @Test
     void aFailedDeletionOfAWholeFileStopsTheMember() throws Exception {
-        Path current =
-                peers.division.getRaftStorage().getStorageDir().getCurrentDir().toPath();
-        Path segment = current.resolve("log_inprogress_0");
-        Files.move(segment, directory.resolve("moved"));
-        Files.createDirectories(segment.resolve("obstacle"));
+        Path current = obstructDeletion();
 
         Future<AppendEntriesReplyProto> replacing = send(peers.append(N3, 2, null, 1));
 
         assertThat(replacing).failsWithin(TestGroup.LIMIT);
         await().atMost(TestGroup.LIMIT).until(() -> !peers.failures.isEmpty());
         assertThat(LogCut.interrupted(current)).hasValue(0);
+    }
+
+    /**
+     * RB-48: The process exits a moment after the failure. Until then, Ratis has the new entry in its cache, and would
+     * acknowledge it without writing it.
+     */
+    @Test
+    void nothingIsAcknowledgedBetweenAFailedTruncationAndTheExit() throws Exception {
+        obstructDeletion();
+        AppendEntriesRequestProto request = peers.append(N3, 2, null, 1);
+        assertThat(send(request)).failsWithin(TestGroup.LIMIT);
+
+        Future<AppendEntriesReplyProto> retry = send(request);
+        Future<AppendEntriesReplyProto> heartbeat = send(peers.append(N3, 2, TermIndex.valueOf(2, 0), 0));
+
+        assertThatThrownBy(retry::get).hasMessageContaining("could not be truncated");
+        assertThatThrownBy(heartbeat::get).hasMessageContaining("could not be truncated");
+    }
+
+    /** Replaces the only log file with a directory that cannot be deleted, and returns the log's directory. */
+    private Path obstructDeletion() throws IOException {
+        Path current =
+                peers.division.getRaftStorage().getStorageDir().getCurrentDir().toPath();
+        Path segment = current.resolve("log_inprogress_0");
+        Files.move(segment, directory.resolve("moved"));
+        Files.createDirectories(segment.resolve("obstacle"));
+        return current;
     }
 
     /** Sends the entry of term 2 that follows {@code previous}. */

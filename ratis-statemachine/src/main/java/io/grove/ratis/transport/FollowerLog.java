@@ -12,6 +12,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Appends a leader's entries to this follower's log, and truncates conflicting entries safely.
@@ -23,10 +24,16 @@ import org.apache.ratis.server.raftlog.RaftLog;
 final class FollowerLog {
     private static final long ALIVE_CHECK_MS = 100;
 
+    private final TruncationFailure truncationFailure;
+
     /**
      * Whether a truncation is complete but its {@link LogCut} marker file still exists. Guarded by the division's lock.
      */
     private boolean isCutNoted;
+
+    FollowerLog(TruncationFailure truncationFailure) {
+        this.truncationFailure = truncationFailure;
+    }
 
     /**
      * Appends the request's entries, first truncating any that conflict. Must be called with the division's lock, while
@@ -34,6 +41,7 @@ final class FollowerLog {
      */
     CompletableFuture<AppendEntriesReplyProto> append(RaftServer.Division division, AppendEntriesRequestProto request)
             throws IOException {
+        truncationFailure.requireNone();
         if (isCutNoted) {
             LogCut.end(LogCut.directoryOf(division));
             isCutNoted = false;
@@ -61,22 +69,23 @@ final class FollowerLog {
                     .setLeaderCommit(RaftLog.INVALID_LOG_INDEX)
                     .build());
         } catch (IOException e) {
+            if (!isIntact(log, firstRemoved)) {
+                throw truncationFailure.report(division, cut, e);
+            }
             // A rejected request has truncated nothing, so the truncation marker is removed: the member keeps its
             // entries.
-            if (isIntact(log, firstRemoved)) {
-                LogCut.end(logDirectory);
-            }
+            LogCut.end(logDirectory);
             throw e;
         }
-        boolean isAnswered = succeeds(reply, division, cut);
-        if (!isAnswered && !isIntact(log, firstRemoved)) {
+        Throwable failure = failureOf(reply, division, cut);
+        if (failure != null && !isIntact(log, firstRemoved)) {
             // The truncation may be partial, so its marker file stays.
-            throw LogCut.fail(division, cut);
+            throw truncationFailure.report(division, cut, failure);
         }
         isCutNoted = true;
         // The request is repeated only if it was accepted. Otherwise the shortened request could be accepted, and would
         // truncate the log without these precautions.
-        if (isAnswered && reply.join().getResult() == AppendResult.SUCCESS) {
+        if (failure == null && reply.join().getResult() == AppendResult.SUCCESS) {
             // Truncation also makes Ratis forget any member lists in the request (RB-39), so the new entries are
             // appended again. This time nothing is truncated.
             reply = ratis.appendEntriesAsync(from(cut, request));
@@ -90,18 +99,21 @@ final class FollowerLog {
         return log.isOpened() && log.contains(firstRemoved);
     }
 
-    /** Waits for the reply. After a failed truncation, Ratis may close the division instead of replying (RB-48). */
-    private static boolean succeeds(CompletableFuture<?> reply, RaftServer.Division division, long cut)
+    /**
+     * Waits for the reply, and returns its exception, if any. After a failed truncation, Ratis may close the division
+     * instead of replying (RB-48).
+     */
+    private @Nullable Throwable failureOf(CompletableFuture<?> reply, RaftServer.Division division, long cut)
             throws IOException {
         while (!reply.isDone()) {
             if (!division.getInfo().isAlive()) {
-                throw LogCut.fail(division, cut);
+                throw truncationFailure.report(division, cut, null);
             }
             reply.handle((done, failure) -> true)
                     .completeOnTimeout(false, ALIVE_CHECK_MS, TimeUnit.MILLISECONDS)
                     .join();
         }
-        return !reply.isCompletedExceptionally();
+        return reply.handle((done, failure) -> failure).join();
     }
 
     /** The request without its entries before an index, which may have been committed meanwhile. */

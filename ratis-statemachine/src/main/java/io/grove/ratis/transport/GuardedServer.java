@@ -37,7 +37,7 @@ import org.apache.ratis.util.function.CheckedSupplier;
  *       or a newer leader intervened, an entry of the old term would be acknowledged, or would overwrite a newer entry.
  *       This class holds the lock until the entries are in the log, and replies NOT_LEADER if the term has changed
  *       before they were on disk.
- *   <li><b>Truncation.</b> See {@link FollowerLog}.
+ *   <li><b>Truncation.</b> See {@link FollowerLog} and {@link TruncationFailure}.
  *   <li><b>Term and vote.</b> See {@link TermGuard}. No reply states a term or a vote that is not on disk.
  *   <li><b>Snapshot.</b> See {@link SnapshotReceiver}.
  *   <li><b>Becoming leader.</b> Ratis counts the votes without the lock, and then becomes leader under it. The state
@@ -59,7 +59,8 @@ final class GuardedServer
     private final Voter voter;
     private final TermGuard terms;
     private final ApplyBacklog backlog = new ApplyBacklog();
-    private final FollowerLog log = new FollowerLog();
+    private final TruncationFailure truncationFailure = new TruncationFailure();
+    private final FollowerLog log = new FollowerLog(truncationFailure);
     private final SnapshotReceiver snapshots;
 
     GuardedServer(RaftServer server, TransportSettings settings) {
@@ -67,10 +68,12 @@ final class GuardedServer
         this.admissions = new Incarnations(settings.admission());
         this.voter = new Voter(settings.silence().shortestLimitMs());
         this.terms = voter.terms();
-        this.snapshots = new SnapshotReceiver(server, this::candidacy);
+        this.snapshots = new SnapshotReceiver(server, this::candidacy, truncationFailure);
     }
 
+    /** The division that the request is for. After a failed truncation, this rejects every request and reply. */
     RaftServer.Division division(RaftRpcRequestProto request) throws IOException {
+        truncationFailure.requireNone();
         RaftGroupId group = ProtoUtils.toRaftGroupId(request.getRaftGroupId());
         return server.getDivision(group);
     }
@@ -249,6 +252,7 @@ final class GuardedServer
                 request.getServerRequest(),
                 request.getLeaderTerm(),
                 () -> snapshots.install(division, request));
+        truncationFailure.requireNone();
         terms.syncTerm(division);
         return reply;
     }

@@ -50,16 +50,6 @@ public final class LogCut {
         Fsync.sync(logDirectory);
     }
 
-    /**
-     * Stops the member after a truncation has failed, and returns the exception for the current request. Ratis would
-     * continue with files that do not match its entries (RB-48). The next start completes the truncation.
-     */
-    static IOException fail(RaftServer.Division division, long index) {
-        IOException failure = new IOException("the log could not be truncated at entry " + index);
-        division.getStateMachine().event().notifyLogFailed(failure, null);
-        return failure;
-    }
-
     /** The first entry that was to be removed when the member stopped; empty if no truncation was interrupted. */
     public static OptionalLong interrupted(Path logDirectory) throws IOException {
         Path file = file(logDirectory);

@@ -44,8 +44,10 @@ final class SnapshotList {
      * Prepares a follower for the last chunk of a snapshot, and returns the chunk to install. Must be called with the
      * division's lock.
      */
-    static InstallSnapshotRequestProto prepare(RaftServer.Division follower, InstallSnapshotRequestProto part)
+    static InstallSnapshotRequestProto prepare(
+            RaftServer.Division follower, InstallSnapshotRequestProto part, TruncationFailure truncationFailure)
             throws IOException {
+        truncationFailure.requireNone();
         TermIndex last = TermIndex.valueOf(part.getSnapshotChunk().getTermIndex());
         if (!part.hasLastRaftConfigurationLogEntryProto()
                 || part.getLeaderTerm() < follower.getInfo().getCurrentTerm()
@@ -56,7 +58,7 @@ final class SnapshotList {
         LogEntryProto list = sent.toBuilder()
                 .setIndex(Math.min(sent.getIndex(), last.getIndex()))
                 .build();
-        removeOverruled(follower, list.getIndex(), last);
+        removeOverruled(follower, list.getIndex(), last, truncationFailure);
         // Written before the snapshot, so that no crash leaves the new state with the old list.
         storage(follower).writeRaftConfiguration(list);
         Fsync.sync(LogCut.directoryOf(follower));
@@ -68,7 +70,8 @@ final class SnapshotList {
      * newest at the next start (RB-43). Every term begins with a list, so all entries from the snapshot's list to its
      * end have its term.
      */
-    private static void removeOverruled(RaftServer.Division follower, long listIndex, TermIndex last)
+    private static void removeOverruled(
+            RaftServer.Division follower, long listIndex, TermIndex last, TruncationFailure truncationFailure)
             throws IOException {
         RaftLog log = follower.getRaftLog();
         long first = Math.max(listIndex, log.getLastCommittedIndex() + 1);
@@ -79,12 +82,10 @@ final class SnapshotList {
         }
         if (cut < end) {
             LogCut.begin(LogCut.directoryOf(follower), cut);
-            boolean hasFailed = log.truncate(cut)
-                    .handle((index, failure) -> failure != null)
-                    .join();
+            Throwable failure = log.truncate(cut).handle((index, e) -> e).join();
             // Ratis reports only some failures, but only a complete truncation lowers the flush index.
-            if (hasFailed || log.getFlushIndex() >= cut) {
-                throw LogCut.fail(follower, cut);
+            if (failure != null || log.getFlushIndex() >= cut) {
+                throw truncationFailure.report(follower, cut, failure);
             }
             LogCut.end(LogCut.directoryOf(follower));
         }

@@ -26,13 +26,18 @@ final class SnapshotReceiver {
 
     private final RaftServer server;
     private final Function<RaftServer.Division, Candidacy> candidacies;
+    private final TruncationFailure truncationFailure;
 
     /** Whether the last requests were snapshot chunks, not entries. */
     private volatile boolean isReceiving;
 
-    SnapshotReceiver(RaftServer server, Function<RaftServer.Division, Candidacy> candidacies) {
+    SnapshotReceiver(
+            RaftServer server,
+            Function<RaftServer.Division, Candidacy> candidacies,
+            TruncationFailure truncationFailure) {
         this.server = server;
         this.candidacies = candidacies;
+        this.truncationFailure = truncationFailure;
     }
 
     /** Handles one chunk. Must be called without the division's lock. */
@@ -78,7 +83,8 @@ final class SnapshotReceiver {
                 if (Candidacy.isFollowing(division)) {
                     Candidacy candidacy = candidacies.apply(division);
                     candidacy.update();
-                    InstallSnapshotReplyProto reply = server.installSnapshot(SnapshotList.prepare(division, request));
+                    InstallSnapshotReplyProto reply =
+                            server.installSnapshot(SnapshotList.prepare(division, request, truncationFailure));
                     candidacy.update();
                     return reply;
                 }
