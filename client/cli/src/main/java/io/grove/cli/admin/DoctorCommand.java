@@ -55,8 +55,7 @@ public final class DoctorCommand extends SurveyCommand {
 
     @Option(
             names = "--allow-unchecked",
-            description = "With --stop, assumes that the links and files are sound that members of earlier versions"
-                    + " cannot report.")
+            description = "With --stop, skips the checks that members of releases before 0.3 cannot run.")
     private boolean allowsUnchecked;
 
     @Override
