@@ -34,7 +34,7 @@ type members struct {
 
 var launcher = cmp.Or(os.Getenv("GROVE"), "../../deploy/grove")
 
-// ensemble has three members and is shared by all tests.
+// ensemble has three members and is shared by all tests. A test that kills a member starts its own.
 var ensemble members
 
 func TestMain(m *testing.M) {

@@ -11,14 +11,14 @@ import (
 )
 
 func TestWritesAreAppliedOnceAndInOrder(t *testing.T) {
-	for _, fault := range []string{"cut", "paused", "killed"} {
-		t.Run(fault, func(t *testing.T) { loadUnder(t, fault) })
-	}
+	t.Run("cut", func(t *testing.T) { loadUnder(t, "cut", ensemble) })
+	t.Run("paused", func(t *testing.T) { loadUnder(t, "paused", ensemble) })
+	t.Run("killed", func(t *testing.T) { loadUnder(t, "killed", start(t, 3)) })
 }
 
 // The fault hits the client's member, which is the leader, after it has applied writes whose responses have not
 // arrived.
-func loadUnder(t *testing.T, fault string) {
+func loadUnder(t *testing.T, fault string, ensemble members) {
 	const part = 300
 	ctx, root := begin(t), "/load-"+fault
 	leader := ensemble.leader(ctx)

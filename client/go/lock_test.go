@@ -72,7 +72,7 @@ func TestGivingUpLeavesNoContender(t *testing.T) {
 // client must detect both itself.
 func TestLocksSurviveAReconnect(t *testing.T) {
 	ctx := begin(t)
-	line := lineTo(t, ensemble.leader(ctx).Address) // Uses the leader, because an earlier test has killed a member.
+	line := lineTo(t, ensemble.leader(ctx).Address)
 	one, two := open(ctx, t, ensemble.Servers), openBehind(ctx, t, line)
 	first := must(one.Lock(ctx, "/locks/d"))(t)
 	holding := make(chan *grove.Held)

@@ -57,6 +57,7 @@ class Ensemble:
 
 @pytest.fixture(scope="session")
 def ensemble() -> Iterator[Ensemble]:
+    """The shared ensemble. A test that kills a member starts its own."""
     with new_ensemble() as members:
         yield members
 

@@ -25,14 +25,6 @@ def leader(servers: list[str]) -> str:
 
 
 def _leader_at(server: str) -> str:
-    """Return the leader according to one member, or an empty string if an earlier test has killed that member."""
-    try:
-        return _ask_for_leader(server)
-    except grpc.RpcError:
-        return ""
-
-
-def _ask_for_leader(server: str) -> str:
     with grpc.insecure_channel(server, options=[("grpc.enable_http_proxy", 0)]) as channel:
         status = channel.unary_unary(
             "/grove.v1.ClusterService/GetStatus",

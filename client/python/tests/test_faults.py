@@ -11,7 +11,7 @@ from subprocess import PIPE
 import pytest
 
 import grove
-from conftest import SESSION_TIMEOUT, TEST_LIMIT, Ensemble, line_to
+from conftest import SESSION_TIMEOUT, TEST_LIMIT, Ensemble, line_to, new_ensemble
 from history import History
 from kill_leader import leader
 
@@ -35,8 +35,18 @@ async def test_a_suspended_holder_learns_of_its_loss_before_its_next_act(ensembl
             await holder.wait()
 
 
-@pytest.mark.parametrize("fault", ["cut", "paused", "killed"])
+@pytest.mark.parametrize("fault", ["cut", "paused"])
 async def test_writes_are_applied_once_and_in_order(ensemble: Ensemble, fault: str, tmp_path: Path) -> None:
+    await write_during(fault, ensemble, tmp_path)
+
+
+async def test_writes_are_applied_once_and_in_order_when_the_leader_is_killed(tmp_path: Path) -> None:
+    """Uses a dedicated ensemble, because other tests need every member of the shared one."""
+    with new_ensemble() as ensemble:
+        await write_during("killed", ensemble, tmp_path)
+
+
+async def write_during(fault: str, ensemble: Ensemble, tmp_path: Path) -> None:
     """The fault hits the client's member, the leader, after it has applied writes whose responses have not arrived."""
     root, servers = f"/load-{fault}", ensemble.servers.split(",")
     place = [member["id"] for member in ensemble.members].index(leader(servers))

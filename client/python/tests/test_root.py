@@ -8,13 +8,6 @@ import grove
 from conftest import Ensemble, line_to
 from grove import operations as op
 from grove.v1.session_pb2 import Request
-from kill_leader import leader
-
-
-def live_address(ensemble: Ensemble) -> str:
-    """Return the leader's address, because an earlier test may have killed another member."""
-    servers = ensemble.servers.split(",")
-    return servers[[member["id"] for member in ensemble.members].index(leader(servers))]
 
 
 @pytest.mark.parametrize(
@@ -33,7 +26,7 @@ def test_rejects_a_bad_root(servers: str, root: str | None, cause: str) -> None:
 
 
 async def test_the_ways_to_name_a_root(ensemble: Ensemble) -> None:
-    a, b = live_address(ensemble), ensemble.servers.split(",")[-1]
+    a, b, _ = ensemble.servers.split(",")
     async with grove.Client(f"{a}/") as whole:
         await whole.create("/typed", b"data")
     for servers, root in [(f"{a},{b}/typed", None), (f"{a}/typed/, {b}/typed", "/typed"), (a, "/typed/")]:
@@ -82,7 +75,7 @@ async def test_quotas_and_their_errors(ensemble: Ensemble) -> None:
 
 
 async def test_watches_and_recipes_across_a_reconnect(ensemble: Ensemble) -> None:
-    async with line_to(live_address(ensemble)) as line, ensemble.client() as whole:
+    async with line_to(ensemble.servers.split(",")[0]) as line, ensemble.client() as whole:
         await whole.create("/rooted")
         async with line.client(root="/rooted") as client, client.watch("/", recursive=True) as changes:
             line.cut()
