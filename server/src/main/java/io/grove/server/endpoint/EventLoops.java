@@ -6,26 +6,17 @@ import io.grpc.netty.shaded.io.netty.bootstrap.ServerBootstrap;
 import io.grpc.netty.shaded.io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
-import io.grpc.netty.shaded.io.netty.channel.IoEventLoop;
-import io.grpc.netty.shaded.io.netty.channel.IoEventLoopGroup;
-import io.grpc.netty.shaded.io.netty.channel.IoHandlerFactory;
-import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.RecvByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.channel.ServerChannel;
-import io.grpc.netty.shaded.io.netty.channel.SingleThreadIoEventLoop;
 import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollEventLoopGroup;
-import io.grpc.netty.shaded.io.netty.channel.epoll.EpollIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollServerSocketChannel;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioEventLoopGroup;
-import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
-import io.grpc.netty.shaded.io.netty.util.concurrent.RejectedExecutionHandlers;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -36,12 +27,9 @@ import java.util.concurrent.TimeUnit;
 public final class EventLoops implements AutoCloseable {
     private static final long CLOSE_MS = 500;
 
-    /** A thread polls its connections again after running other tasks for this long. Netty's default is a second. */
-    private static final long TASKS_MS = 5;
-
     /**
-     * Netty 4.1 cannot run {@link Loop}. Only grove-test may run on that version, and then schedules tenants without
-     * fairness.
+     * Netty 4.1 cannot run {@link FairEventLoop}. Only grove-test may run on that version, and then schedules tenants
+     * without fairness.
      */
     private static final boolean IS_NETTY_4_1 = EventLoopGroup.class.getResource("IoEventLoop.class") == null;
 
@@ -56,42 +44,12 @@ public final class EventLoops implements AutoCloseable {
                     ? new EpollEventLoopGroup(threads, names)
                     : new NioEventLoopGroup(threads, names);
         }
-        IoHandlerFactory handlers = Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
-        return new MultiThreadIoEventLoopGroup(threads, names, handlers) {
-            @Override
-            protected IoEventLoop newChild(Executor executor, IoHandlerFactory factory, Object... unused) {
-                return new Loop(this, executor, factory);
-            }
-        };
-    }
-
-    /** One of the threads. A scheduled task runs after the thread has read its connections again. */
-    private static final class Loop extends SingleThreadIoEventLoop {
-        private final Executor fairExecutor = new FairTenantExecutor(
-                task -> unlessShutDown(() -> execute(task)),
-                (work, nanos) -> unlessShutDown(() -> {
-                    Future<?> unused = schedule(work, nanos, TimeUnit.NANOSECONDS);
-                }));
-
-        Loop(IoEventLoopGroup group, Executor executor, IoHandlerFactory factory) {
-            super(group, executor, factory, Integer.MAX_VALUE, RejectedExecutionHandlers.reject(), TASKS_MS);
-        }
-    }
-
-    /**
-     * After shutdown, tasks are dropped instead of rejected: the caller may hold a lock, and must not get an exception.
-     */
-    private static void unlessShutDown(Runnable submit) {
-        try {
-            submit.run();
-        } catch (RejectedExecutionException ended) {
-            // The event loop has shut down, so the task's connection is closed too.
-        }
+        return FairEventLoop.group(threads, names);
     }
 
     /** Returns an executor for a connection's thread that {@linkplain FairTenantExecutor schedules tenants fairly}. */
     public static Executor fairExecutorOf(EventExecutor thread) {
-        return !IS_NETTY_4_1 && thread instanceof Loop loop ? loop.fairExecutor : thread;
+        return !IS_NETTY_4_1 && thread instanceof FairEventLoop loop ? loop.fairExecutor() : thread;
     }
 
     /**
