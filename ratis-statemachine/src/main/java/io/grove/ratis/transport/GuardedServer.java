@@ -71,7 +71,7 @@ final class GuardedServer
         this.snapshots = new SnapshotReceiver(server, this::candidacy, truncationFailure);
     }
 
-    /** The division that the request is for. After a failed truncation, this rejects every request and reply. */
+    /** The division that the request is for. Throws after a failed truncation, so that no entry is acknowledged. */
     RaftServer.Division division(RaftRpcRequestProto request) throws IOException {
         truncationFailure.requireNone();
         RaftGroupId group = ProtoUtils.toRaftGroupId(request.getRaftGroupId());
