@@ -48,7 +48,7 @@ VARIES = {
     "go-back-to-zookeeper": r"(?<=Mode: )\w+",
 }
 # Matches progress messages, which are ignored because commands print them only when they are slow.
-PROGRESS = re.compile(r"[Ww]aiting for |replaying the history")
+PROGRESS = re.compile(r"[Ww]aiting for |replaying the history|grove: warning: (cannot connect, still|connected after)")
 
 TIMEOUT_SECONDS = 120
 # A shorter timeout for expected output when pages are being rewritten, because their old output may never match.
