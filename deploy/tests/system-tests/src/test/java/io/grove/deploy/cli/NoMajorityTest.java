@@ -85,7 +85,8 @@ class NoMajorityTest {
                             .execute((command + connected + " /a -- true").split(" ")))
                     .as(command)
                     .isEqualTo(3);
-            assertThat(err.toString()).startsWith("grove: NO_LEADER: no majority: m1 (");
+            // On a slow machine, a warning that the command cannot connect may come first.
+            assertThat(err.toString().lines()).last().asString().startsWith("grove: NO_LEADER: no majority: m1 (");
         }
     }
 

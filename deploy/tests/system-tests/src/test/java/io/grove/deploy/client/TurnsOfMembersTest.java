@@ -150,6 +150,7 @@ class TurnsOfMembersTest {
         } finally {
             clients.forEach(GroveClient::close);
             ensemble.startMember(leaving);
+            ensemble.awaitReady();
         }
     }
 }
