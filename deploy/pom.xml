@@ -86,6 +86,25 @@
               </target>
             </configuration>
           </execution>
+          <execution>
+            <!-- The assembly only adds files. After a library update, both versions would be on the class path. -->
+            <id>outdated-jars</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <pathconvert property="current.jars" refid="maven.runtime.classpath" pathsep=",">
+                  <flattenmapper/>
+                </pathconvert>
+                <delete>
+                  <fileset dir="${project.build.directory}/grove-${project.version}/lib" erroronmissingdir="false"
+                           includes="*.jar" excludes="grove-*.jar,${current.jars}"/>
+                </delete>
+              </target>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
