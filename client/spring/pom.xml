@@ -16,25 +16,8 @@
   <description>A client, leadership and locks for applications of Spring Boot.</description>
 
   <properties>
-    <!-- What Spring needs; members and their tests stay with the version of the root. -->
-    <micrometer-observation.version>1.18.0</micrometer-observation.version>
-    <jackson-annotations.version>2.22</jackson-annotations.version>
+    <jackson-annotations.version>2.23</jackson-annotations.version>
   </properties>
-
-  <dependencyManagement>
-    <dependencies>
-      <dependency>
-        <groupId>io.micrometer</groupId>
-        <artifactId>micrometer-commons</artifactId>
-        <version>${micrometer-observation.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.micrometer</groupId>
-        <artifactId>micrometer-observation</artifactId>
-        <version>${micrometer-observation.version}</version>
-      </dependency>
-    </dependencies>
-  </dependencyManagement>
 
   <dependencies>
     <dependency>

@@ -1,9 +1,9 @@
 # Builds the container image, which runs a member or any client command:
 #   podman build -f deploy/docker/Dockerfile -t grove:VERSION .
 #   podman run --rm grove:VERSION --version
-# Both base images can be replaced with --build-arg. BUILD_BASE needs JDK 17 and Maven, and RUNTIME_BASE needs bash and
-# a C library.
-ARG BUILD_BASE=maven:3.9.9-eclipse-temurin-17
+# Both base images can be replaced with --build-arg. BUILD_BASE needs JDK 17 or newer and Maven 3.10 or newer, and
+# RUNTIME_BASE needs bash and a C library.
+ARG BUILD_BASE=maven:3.10-eclipse-temurin-25
 ARG RUNTIME_BASE=debian:12-slim
 
 FROM ${BUILD_BASE} AS build

@@ -134,6 +134,8 @@ final class JsonDocuments {
             what = "JSON has no comments, and its keys and strings must be in double quotes";
         } else if (what.contains("control characters")) {
             what = "a string has no closing quote, or contains an unescaped line break or tab";
+        } else if (what.contains("unpaired surrogate")) {
+            what = "a string contains half of a surrogate pair";
         } else if (what.equals("unterminated object") || what.equals("unterminated array")) {
             what = "a comma or a closing bracket is missing";
         }

@@ -71,12 +71,14 @@ public final class ShellCommand extends ConnectedCommand {
 
     /** The terminal of the user, or a dumb one if the standard input and output are files or pipes. */
     private static Terminal terminal() throws IOException {
-        Terminal terminal = TerminalBuilder.builder().dumb(true).build();
+        // To detect support for grapheme clusters, JLine would query the terminal and discard what the user has typed.
+        Terminal terminal =
+                TerminalBuilder.builder().dumb(true).graphemeCluster(false).build();
         if (!(terminal instanceof DumbTerminal)) {
-            if (terminal.getWidth() == 0) {
+            if (terminal.getColumns() == 0) {
                 // Serial lines and some containers report no size. The line editor would then show nothing of what is
                 // typed.
-                terminal.setSize(new Size(80, 24));
+                terminal.setSize(Size.of(80, 24));
             }
             return terminal;
         }

@@ -67,6 +67,23 @@ class CliIT {
     }
 
     @Test
+    void theShellRunsWhatWasTypedWhileItStarted() throws Exception {
+        assumeTrue(Files.exists(Path.of("/proc/self/fd")), "needs Linux's version of the program script");
+        String script = """
+                printf '%s\\n' 'create /typed-ahead x' quit | script -qec 'exec "$GROVE" shell "$SERVERS"' /dev/null
+                """;
+        ProcessBuilder terminal = new ProcessBuilder("bash", "-c", script);
+        terminal.environment().put("GROVE", Distribution.launcher().script().toString());
+        terminal.environment().put("SERVERS", "--servers=" + ensemble.layout().clientAddresses());
+        terminal.environment().put("TERM", "xterm-256color");
+
+        Distribution.Outcome outcome = Distribution.run(terminal);
+
+        assertThat(outcome.out()).as("%s", outcome).contains("grove> ");
+        assertExit(grove("get", "/typed-ahead"), 0);
+    }
+
+    @Test
     void inputFromASlowProducerIsNotIgnoredAndALoopKeepsItsInput() throws Exception {
         assumeTrue(Files.exists(Path.of("/proc/self/fd")), "needs /proc");
         String script = """

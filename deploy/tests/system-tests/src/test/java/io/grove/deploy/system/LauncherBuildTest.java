@@ -28,7 +28,7 @@ class LauncherBuildTest {
         writeScript("deploy/target/grove-1.0.0/bin/grove", "#!/bin/sh\n[ $1 = prepare ] || echo kept >&9\n");
         writeScript("tools/mvn", """
                 #!/bin/sh
-                case "$*" in *--version) echo 'Apache Maven 3.9.9'; exit ;; esac
+                case "$*" in *--version) echo 'Apache Maven 3.10.0'; exit ;; esac
                 mkdir -p LISTS
                 touch LISTS/inputFiles.lst LISTS/createdFiles.lst
                 """.replace("LISTS", LISTS) + endOfMaven);

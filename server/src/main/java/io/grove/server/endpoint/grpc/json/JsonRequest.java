@@ -241,7 +241,10 @@ final class JsonRequest {
         return in.nextString();
     }
 
-    /** Rejects an unpaired surrogate, which UTF-8 cannot encode, so that the text would change. */
+    /**
+     * Rejects an unpaired surrogate, which UTF-8 cannot encode, so that the text would change. Gson does this itself
+     * from 2.15 on, but a project that uses {@code grove-test} may select an older version.
+     */
     private String whole(String text) throws InvalidException {
         for (int i = 0; i < text.length(); ) {
             int point = text.codePointAt(i);

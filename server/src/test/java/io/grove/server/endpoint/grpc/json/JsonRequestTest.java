@@ -76,7 +76,7 @@ class JsonRequestTest {
             Get         | null                             | $ is not an object
             Get         | {"path":["/"]}                   | $.path is not a string
             Get         | {"path":5}                       | $.path is not a string
-            Get         | {"path":"/n\\ud800"}             | $.path has an unpaired surrogate
+            Get         | {"path":"/n\\ud800"}             | at line 1 column 19 path $.path
             Get         | {"path":"/a","path":"/b"}        | $.path is given twice
             Get         | {"watchId":1,"watch_id":1}       | $.watch_id is given twice
             Get         | {"pth":"/"}                      | $.pth is not a field of grove.v1.GetRequest
@@ -90,7 +90,7 @@ class JsonRequestTest {
             Commit      | {"operations":[{"get":{},"set":{}}]} | $.operations[0].set is a second field of the oneof
             OpenSession | {"timeout":"5"}                  | $.timeout is not a duration
             OpenSession | {"labels":{"a":"1","a":"2"}}     | $.labels.a is given twice
-            OpenSession | {"labels":{"\\udc00":"1"}}       | has an unpaired surrogate
+            OpenSession | {"labels":{"\\udc00":"1"}}       | Unpaired surrogate
             """)
     void errorsNameTheirLocation(String name, String json, String message) {
         Rejection rejection = rejection(name, json);
