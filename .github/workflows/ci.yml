@@ -37,6 +37,10 @@ jobs:
         with:
           distribution: temurin
           java-version: "25"
+      - name: Install Maven
+        run: |
+          maven="$(bash .ci/maven "$RUNNER_TEMP/maven")"
+          echo "$maven/bin" >>"$GITHUB_PATH"
       - name: Prefer the system's bash and tools to Homebrew's
         run: printf '/bin\n/usr/bin\n' >>"$GITHUB_PATH"
       - run: deploy/grove demo
@@ -55,5 +59,10 @@ jobs:
         with:
           distribution: temurin
           java-version: "17"
+      - name: Install Maven
+        shell: bash
+        run: |
+          maven="$(bash .ci/maven "$RUNNER_TEMP/maven")"
+          cygpath --windows "$maven/bin" >>"$GITHUB_PATH"
       - run: mvn -B verify
       - run: deploy\grove.cmd --version

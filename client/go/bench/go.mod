@@ -1,6 +1,6 @@
 module grove/client/go/bench
 
-go 1.26.0
+go 1.27.0
 
 replace grove/client/go => ../
 

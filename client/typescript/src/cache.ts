@@ -82,7 +82,7 @@ export class TreeCache implements AsyncDisposable {
   }
 
   /** Returns the children of a znode, by default those of the top znode, sorted by path. */
-  children(path: string = this.#path): CachedZnode[] {
+  children(path = this.#path): CachedZnode[] {
     checkCall("children", arguments, { path: optional(PATH) });
     const start = `${parentOf(path)}/`;
     this.#checkInside(parentOf(path) || "/");

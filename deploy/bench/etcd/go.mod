@@ -1,7 +1,7 @@
 // The etcd beside which deploy/bench/compare measures.
 module grove/bench/etcd
 
-go 1.26.0
+go 1.27.0
 
 tool go.etcd.io/etcd/server/v3
 
