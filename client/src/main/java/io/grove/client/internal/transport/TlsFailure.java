@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Distinguishes failures of TLS, which would occur again, from those of the network. */
 final class TlsFailure {
-    /** Prefix of the JDK's message about an alert from the other side. */
+    /** Precedes the name of a received alert in the JDK's message. Java 25 has more text before it than Java 17. */
     private static final String ALERT = "Received fatal alert: ";
 
     private static final String EXPIRED = "certificate_expired";
@@ -43,12 +43,12 @@ final class TlsFailure {
                 String why = isUntrusted ? "no trusted CA has signed it" : message.replaceFirst("^PKIX.*tion: ", "");
                 return "presents a certificate that this client does not accept: " + why;
             }
-            if (cause instanceof SSLException && message.equals(ALERT + EXPIRED)) {
+            if (cause instanceof SSLException && message.endsWith(ALERT + EXPIRED)) {
                 return "rejects this client's certificate, which has expired";
             }
-            if (cause instanceof SSLException && message.startsWith(ALERT)) {
+            if (cause instanceof SSLException && message.contains(ALERT)) {
                 return "aborted the TLS handshake, because it requires a different client certificate or TLS version: "
-                        + message.substring(ALERT.length());
+                        + message.substring(message.indexOf(ALERT) + ALERT.length());
             }
         }
         return null;
