@@ -39,12 +39,14 @@ public final class EventLoops implements AutoCloseable {
 
     private static EventLoopGroup group(String name, int threads) {
         var names = new DefaultThreadFactory(name, true);
-        if (IS_NETTY_4_1) {
-            return Epoll.isAvailable()
-                    ? new EpollEventLoopGroup(threads, names)
-                    : new NioEventLoopGroup(threads, names);
+        if (!IS_NETTY_4_1) {
+            return FairEventLoop.group(threads, names);
         }
-        return FairEventLoop.group(threads, names);
+        // With a conditional expression, JDK 25 would refer to the common superclass, which Netty 4.1 lacks.
+        if (Epoll.isAvailable()) {
+            return new EpollEventLoopGroup(threads, names);
+        }
+        return new NioEventLoopGroup(threads, names);
     }
 
     /** Returns an executor for a connection's thread that {@linkplain FairTenantExecutor schedules tenants fairly}. */

@@ -29,9 +29,16 @@ final class PeerLoop implements Executor {
 
     private final DefaultThreadFactory threads = new DefaultThreadFactory("grove-peer-grpc", true);
 
+    private final EventLoopGroup loop = newLoop(threads);
+
     @SuppressWarnings("deprecation") // Older supported gRPC versions bundle Netty 4.1, with only the deprecated API.
-    private final EventLoopGroup loop =
-            Epoll.isAvailable() ? new EpollEventLoopGroup(1, threads) : new NioEventLoopGroup(1, threads);
+    private static EventLoopGroup newLoop(DefaultThreadFactory threads) {
+        // With a conditional expression, JDK 25 would refer to the common superclass, which Netty 4.1 lacks.
+        if (Epoll.isAvailable()) {
+            return new EpollEventLoopGroup(1, threads);
+        }
+        return new NioEventLoopGroup(1, threads);
+    }
 
     /** Makes a connection and its calls use this thread. */
     NettyChannelBuilder serve(NettyChannelBuilder connection) {

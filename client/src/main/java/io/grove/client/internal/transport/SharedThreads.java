@@ -62,9 +62,12 @@ public final class SharedThreads {
     synchronized EventLoop takeLoop() {
         if (loops == null) {
             ThreadFactory threads = daemons("grove-client");
-            loops = Epoll.isAvailable()
-                    ? new EpollEventLoopGroup(PROCESSORS, threads)
-                    : new NioEventLoopGroup(PROCESSORS, threads);
+            // With a conditional expression, JDK 25 would refer to the common superclass, which Netty 4.1 lacks.
+            if (Epoll.isAvailable()) {
+                loops = new EpollEventLoopGroup(PROCESSORS, threads);
+            } else {
+                loops = new NioEventLoopGroup(PROCESSORS, threads);
+            }
         }
         users++;
         return loops.next();
