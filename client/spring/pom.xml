@@ -15,10 +15,6 @@
   <name>Grove :: client :: Spring Boot</name>
   <description>A client, leadership and locks for applications of Spring Boot.</description>
 
-  <properties>
-    <jackson-annotations.version>2.23</jackson-annotations.version>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.grove</groupId>
@@ -85,7 +81,6 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-annotations</artifactId>
-      <version>${jackson-annotations.version}</version>
       <scope>provided</scope>
     </dependency>
 
