@@ -53,9 +53,9 @@ def ask(url: str, data: bytes | None = None) -> Any:
         return json.load(response)
 
 
-def start_service(resources: contextlib.ExitStack, servers: str, installation: str) -> str:
+def start_service(resources: contextlib.ExitStack, servers: str, python: str, installation: str) -> str:
     environment = {**os.environ, "GROVE_SERVERS": servers, "PYTHONPATH": installation}
-    command = [sys.executable, str(HERE.parent / "examples/service.py"), "0"]
+    command = [python, str(HERE.parent / "examples/service.py"), "0"]
     service = resources.enter_context(subprocess.Popen(command, env=environment, stdout=subprocess.PIPE, text=True))
     resources.callback(service.kill)
     assert service.stdout
@@ -63,9 +63,13 @@ def start_service(resources: contextlib.ExitStack, servers: str, installation: s
 
 
 async def test_the_service_outlasts_the_leader_and_its_session() -> None:
-    """One instance uses the installed package. The other uses the package in GROVE_FROM_GIT, which CI sets."""
+    """One instance uses the installed package. CI gives the other one its own Python and its own installation."""
+    installations = [
+        (sys.executable, ""),
+        (os.environ.get("GROVE_OTHER_PYTHON", sys.executable), os.environ.get("GROVE_FROM_GIT", "")),
+    ]
     with new_ensemble() as ensemble, contextlib.ExitStack() as resources:
-        urls = [start_service(resources, ensemble.servers, p) for p in ("", os.environ.get("GROVE_FROM_GIT", ""))]
+        urls = [start_service(resources, ensemble.servers, python, path) for python, path in installations]
         assert [ask(url)["visits"] for url in urls] == [1, 2]
 
         pids = [f"{member['id']}={member['pid']}" for member in ensemble.members]

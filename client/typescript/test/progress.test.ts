@@ -174,10 +174,11 @@ void test("a fixture's member ends when the test process is killed", LIMIT, asyn
   const server = createServer().listen(0, "127.0.0.1");
   t.after(() => server.close());
   await once(server, "listening");
-  // The stand-in for `grove up` lives as long as its connection to this test.
+  // The stand-in for `grove up` lives as long as its connection to this test. It reports its start only once it is
+  // connected, because it is killed right after that.
   const launcher = join(directory, "grove");
   const { port } = server.address() as AddressInfo;
-  const standIn = `require("node:net").connect(${port}, "127.0.0.1"); console.log("{}");`;
+  const standIn = `require("node:net").connect(${port}, "127.0.0.1", () => console.log("{}"));`;
   writeFileSync(launcher, `#!/bin/sh\nexec "${process.execPath}" -e '${standIn}'\n`, { mode: 0o755 });
   const program = `const { launch } = await import("${new URL("../src/launch.js", import.meta.url).href}");
     await launch("${launcher}", []);

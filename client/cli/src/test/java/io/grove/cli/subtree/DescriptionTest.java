@@ -51,7 +51,7 @@ class DescriptionTest {
             "/a: {!x b: 1}", "the tag !x",
             "/a: !!python/none ''", "the tag !!python/none",
             "/a: !!binary a?b=", "not Base64",
-            "\uFEFF/a: # 🚀\r  b: '1'\r  \tc: 2", "line 3: invalid YAML: found character '\\t(TAB)'",
+            "\uFEFF/a: # 🚀\r  b: '1'\r  \tc: 2", "line 3: invalid YAML: found a key after \\t(TAB)",
             "/a: {<<: x}", "requires a mapping",
             "/a: {<<: {}, <<: {}}", "<< occurs twice",
             "/a: 1\n---\n/a: 2", "line 3: /a is described twice, also on line 1",
