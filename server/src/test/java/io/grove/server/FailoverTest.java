@@ -78,7 +78,7 @@ class FailoverTest {
     void newSessionsStopEarlyEnoughThatAllSessionsSurviveAStoppedMember() throws Exception {
         List<Sessions> all = new ArrayList<>();
         for (int i = 0; i < PER_ADDRESS_MAX; i++) {
-            members.keySet().forEach(id -> all.add(open(id)));
+            all.addAll(openOnEachMember());
         }
         String leader = status(all.get(0).channel()).getLeader();
         String stopped = leader.equals("m1") ? "m2" : "m1";
@@ -124,12 +124,26 @@ class FailoverTest {
         assertThat(status(newcomer).getConnections()).isEqualTo(12);
     }
 
-    private Sessions open(String member) {
-        ManagedChannel channel = connect(member);
-        SessionCredential grpc = StreamClient.open(channel, TIMEOUT_MS).opened().getSession();
-        WireConnection zookeeper = WireConnection.open(ports.zookeeperPort(member), TIMEOUT_MS);
-        connections.add(zookeeper);
-        return new Sessions(member, channel, grpc, zookeeper);
+    /**
+     * Adds one connection to each member in turn. Between two reports, a member assumes that the others grow as it
+     * does. If they were two connections ahead at the last report, it would count that growth twice, and refuse a
+     * session.
+     */
+    private List<Sessions> openOnEachMember() {
+        Map<String, ManagedChannel> channels = new TreeMap<>();
+        Map<String, SessionCredential> grpc = new TreeMap<>();
+        for (String member : members.keySet()) {
+            ManagedChannel channel = connect(member);
+            channels.put(member, channel);
+            grpc.put(member, StreamClient.open(channel, TIMEOUT_MS).opened().getSession());
+        }
+        List<Sessions> opened = new ArrayList<>();
+        for (String member : members.keySet()) {
+            WireConnection zookeeper = WireConnection.open(ports.zookeeperPort(member), TIMEOUT_MS);
+            connections.add(zookeeper);
+            opened.add(new Sessions(member, channels.get(member), grpc.get(member), zookeeper));
+        }
+        return opened;
     }
 
     private void attach(Sessions sessions, String member) {
