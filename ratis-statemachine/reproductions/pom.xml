@@ -11,10 +11,10 @@
   <description>Tests that reproduce bugs in Apache Ratis. Each test fails while its bug is present.</description>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <junit.version>6.1.3</junit.version>
-    <ratis.version>3.3.0</ratis.version>
+    <ratis.version>3.3.1</ratis.version>
     <slf4j.version>2.0.20</slf4j.version>
   </properties>
 

@@ -79,7 +79,7 @@ class CloseTest {
             MemberStanding standing = part(group.awaitLeader(), "directory.standing", MemberStanding.class);
             Thread holder = new Thread(() -> {
                 synchronized (standing) {
-                    long self = Thread.currentThread().getId();
+                    long self = Thread.currentThread().threadId();
                     await().atMost(TestGroup.LIMIT)
                             .pollInterval(Duration.ofMillis(10))
                             .until(() -> blocksPeriodicTasks(self));

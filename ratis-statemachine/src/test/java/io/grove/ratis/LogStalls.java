@@ -80,7 +80,7 @@ final class LogStalls implements AutoCloseable {
     private boolean blocksRequest(Thread stalled) {
         return stalled.getState() == Thread.State.WAITING
                 && Arrays.stream(ManagementFactory.getThreadMXBean().dumpAllThreads(false, false))
-                        .filter(thread -> thread.getLockOwnerId() == stalled.getId())
+                        .filter(thread -> thread.getLockOwnerId() == stalled.threadId())
                         .filter(thread ->
                                 thread.getLockInfo().getIdentityHashCode() == System.identityHashCode(division))
                         .map(ThreadInfo::getStackTrace)

@@ -41,7 +41,7 @@ class OtherRatisTest {
                     loader.loadClass(Start.class.getName()).getConstructor().newInstance();
 
             assertThat(((Function<Path, String>) start).apply(directory.resolve("data")))
-                    .startsWith("OTHER_RATIS: Grove runs only with Apache Ratis 3.3.0, but ratis-client 3.4.0")
+                    .startsWith("OTHER_RATIS: Grove runs only with Apache Ratis 3.3.1, but ratis-client 3.4.0")
                     .hasLineCount(1);
         }
         assertThat(directory.resolve("data")).doesNotExist();

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RatisVersion {
     /** The root {@code pom.xml} enforces the same version. {@code docs/internals/ratis.md} says how to change it. */
-    static final String TESTED = "3.3.0";
+    static final String TESTED = "3.3.1";
 
     static final List<Artifact> ARTIFACTS = List.of(
             new Artifact("ratis-server", "org/apache/ratis/server/impl/RaftServerImpl.class"),

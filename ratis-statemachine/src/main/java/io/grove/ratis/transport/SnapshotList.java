@@ -2,6 +2,7 @@ package io.grove.ratis.transport;
 
 import io.grove.file.Fsync;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Objects;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -27,12 +28,19 @@ final class SnapshotList {
 
     /** The leader's snapshot chunk, with the last member list that the leader has applied. */
     static InstallSnapshotRequestProto committed(RaftServer.Division leader, InstallSnapshotRequestProto part) {
-        RaftConfiguration list =
-                Objects.requireNonNullElseGet(storage(leader).readRaftConfiguration(), leader::getRaftConf);
+        RaftConfiguration list = Objects.requireNonNullElseGet(lastApplied(leader), leader::getRaftConf);
         return part.toBuilder()
                 .setLastRaftConfigurationLogEntryProto(
                         LogProtoUtils.toLogEntryProto(list, null, list.getLogEntryIndex()))
                 .build();
+    }
+
+    private static @Nullable RaftConfiguration lastApplied(RaftServer.Division leader) {
+        try {
+            return storage(leader).readRaftConfiguration();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** The chunk without a member list, which leaves the follower's list unchanged. */

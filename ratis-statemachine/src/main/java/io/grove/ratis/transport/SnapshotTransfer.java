@@ -5,6 +5,7 @@ import io.grove.ratis.transport.connection.Frame;
 import io.grove.ratis.transport.connection.RaftCall;
 import io.grove.ratis.transport.connection.Receipt;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.security.MessageDigest;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -169,6 +170,8 @@ final class SnapshotTransfer {
                 throw Thread.currentThread().isInterrupted() ? unread : damaged("it cannot be read: " + unread);
             }
             throw e;
+        } catch (UncheckedIOException e) {
+            throw failed("snapshot " + index + " was not sent: the member list cannot be read: " + e.getCause());
         }
         for (FileChunkProto chunk : part.getSnapshotChunk().getFileChunksList()) {
             md5.update(chunk.getData().asReadOnlyByteBuffer());

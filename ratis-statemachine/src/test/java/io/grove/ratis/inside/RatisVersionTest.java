@@ -33,7 +33,7 @@ class RatisVersionTest {
 
             assertThat(objection(tested, other)).isEmpty();
             assertThat(objection(other, tested))
-                    .contains("Grove runs only with Apache Ratis 3.3.0, but " + artifact.name()
+                    .contains("Grove runs only with Apache Ratis 3.3.1, but " + artifact.name()
                             + " 3.3.1 is loaded from jar:" + other + "!/");
         }
     }

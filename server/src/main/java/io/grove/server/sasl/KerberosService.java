@@ -5,10 +5,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
-import java.security.PrivilegedActionException;
-import java.security.PrivilegedExceptionAction;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
 import javax.security.auth.Subject;
 import javax.security.auth.callback.CallbackHandler;
 import javax.security.auth.kerberos.KerberosPrincipal;
@@ -96,13 +96,13 @@ final class KerberosService {
      * point.
      */
     SaslServer server(CallbackHandler handler) throws SaslException {
-        PrivilegedExceptionAction<SaslServer> create =
+        Callable<SaslServer> create =
                 () -> Sasl.createSaslServer("GSSAPI", service, null, null, handler);
         SaslServer server;
         try {
-            server = Subject.doAs(subject, create);
-        } catch (PrivilegedActionException e) {
-            throw new SaslException("the keytab can't be used", e.getException());
+            server = Subject.callAs(subject, create);
+        } catch (CompletionException e) {
+            throw new SaslException("the keytab can't be used", e.getCause());
         }
         if (server == null) {
             throw new SaslException("this JVM lacks the module jdk.security.jgss");

@@ -7,11 +7,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.PrivilegedActionException;
-import java.security.PrivilegedExceptionAction;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
 import javax.security.auth.Subject;
 import javax.security.auth.callback.Callback;
 import javax.security.auth.callback.NameCallback;
@@ -147,7 +147,7 @@ final class SaslLogin {
         private final Subject subject;
         private final SaslClient client;
 
-        private Attempt(Subject subject, PrivilegedExceptionAction<SaslClient> create) throws AccessDenied {
+        private Attempt(Subject subject, Callable<SaslClient> create) throws AccessDenied {
             this.subject = subject;
             client = as(subject, create);
         }
@@ -171,10 +171,10 @@ final class SaslLogin {
         }
     }
 
-    private <T> T as(Subject subject, PrivilegedExceptionAction<T> action) throws AccessDenied {
+    private <T> T as(Subject subject, Callable<T> action) throws AccessDenied {
         try {
-            return Subject.doAs(subject, action);
-        } catch (PrivilegedActionException e) {
+            return Subject.callAs(subject, action);
+        } catch (CompletionException e) {
             String reason = AccessDenied.reason(e);
             for (Throwable cause = e; cause != null; cause = cause.getCause()) {
                 if (String.valueOf(cause.getMessage()).contains("not found in Kerberos database")) {

@@ -10,6 +10,7 @@ import io.grove.server.config.ConfigException;
 import io.grove.server.config.ConfigLoader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,7 +85,7 @@ public final class PrepareCommand implements Callable<Integer> {
     /** Requests the pages that probes and monitoring request from startup on. */
     private static void probe(int adminPort) throws IOException {
         for (String page : List.of("readyz", "metrics")) {
-            URL url = new URL("http://127.0.0.1:" + adminPort + "/" + page);
+            URL url = URI.create("http://127.0.0.1:" + adminPort + "/" + page).toURL();
             try (InputStream response = url.openStream()) {
                 response.readAllBytes();
             }
