@@ -86,6 +86,21 @@ class GrpcClientTest {
     }
 
     @Test
+    void aRequestAfterTheSessionHasFailedNamesThatFailure() {
+        ensemble.rejectCredentials();
+        ClientConfig config =
+                ClientConfig.of(members.addresses()).withCredentials(List.of(Credential.digest("ann", "wrong")));
+
+        try (GroveClient rejected = Grove.connect(config)) {
+            assertThatThrownBy(() -> rejected.blocking().get("/a")).isInstanceOf(GroveException.class);
+            assertThatThrownBy(() -> rejected.blocking().get("/a"))
+                    .isInstanceOfSatisfying(
+                            GroveException.class,
+                            e -> assertThat(e.metadata()).containsEntry("ended_by", "AUTH_FAILED"));
+        }
+    }
+
+    @Test
     void listsPageByPage() throws Exception {
         for (int i = 0; i < 5; i++) {
             grove.create("/n" + i, null, CreateOptions.persistent());

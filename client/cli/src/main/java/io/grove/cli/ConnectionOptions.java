@@ -145,7 +145,7 @@ public final class ConnectionOptions {
         return chosen;
     }
 
-    /** Warnings about values that are usually mistakes, but that scripts for earlier versions may rely on. */
+    /** Warnings about values that are usually mistakes, but that a script may have set on purpose. */
     private List<String> warnings(Map<String, String> variables) {
         List<String> warnings = new ArrayList<>();
         if (servers == null
@@ -264,16 +264,6 @@ public final class ConnectionOptions {
     }
 
     /**
-     * Whether the {@link OutputOptions} of the same command ask for JSON. Code written for the first release calls this
-     * method.
-     */
-    public boolean isJson() {
-        return command.mixins().values().stream()
-                .anyMatch(mixin ->
-                        mixin.userObject() instanceof OutputOptions output && output.format() == OutputFormat.JSON);
-    }
-
-    /**
      * The configuration of this command's client.
      *
      * @throws ParameterException if mutually exclusive options are given
@@ -307,11 +297,6 @@ public final class ConnectionOptions {
                     "this command opens no session, so it accepts only one credential, with the scheme digest");
         }
         return config;
-    }
-
-    /** Whether the command sends one write and sets no watches. */
-    boolean isForOneWrite() {
-        return command != null && command.qualifiedName().matches("grove (set|create|add|rm)");
     }
 
     /** Whether these credentials can be authenticated only in a session. */

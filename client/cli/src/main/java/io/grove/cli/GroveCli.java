@@ -3,13 +3,11 @@ package io.grove.cli;
 import io.grove.Grove;
 import io.grove.cli.context.Reachability.ConnectionRefused;
 import io.grove.cli.file.UserPath;
-import io.grove.cli.http.QuickReader;
 import io.grove.cli.past.PastException;
 import io.grove.client.ClientConfig;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
 import io.grove.client.GroveReader;
-import io.grove.client.internal.Connections;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
@@ -285,20 +283,14 @@ public final class GroveCli implements ClientSource {
     public GroveClient take(ConnectionOptions own) {
         ClientConfig config = own.clientConfig();
         own.requireReachable();
-        return own.isForOneWrite() ? Connections.clientForOneWrite(config) : Grove.connect(config);
+        return Grove.connect(config);
     }
 
     @Override
     public GroveReader takeReader(ConnectionOptions own) {
         ClientConfig config = own.clientConfig();
-        if (ConnectionOptions.needsSession(config)) {
-            own.requireReachable();
-            return Grove.connect(config);
-        }
-        return QuickReader.of(config, left -> {
-            own.requireReachable();
-            return Grove.reader(left);
-        });
+        own.requireReachable();
+        return ConnectionOptions.needsSession(config) ? Grove.connect(config) : Grove.reader(config);
     }
 
     /** Closes the client and its session. A process that has received a termination signal may then exit. */

@@ -17,15 +17,12 @@ import io.grove.client.internal.transport.CuttableDialer;
 import io.grove.client.internal.transport.Dialer;
 import io.grove.client.internal.transport.Loop;
 import io.grove.client.internal.transport.SharedThreads;
-import io.grove.client.internal.transport.SocketStream;
 import io.grove.client.internal.transport.ThreadLoop;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -39,21 +36,7 @@ public final class Connections {
 
     /** A running client. */
     public static GroveClient client(ClientConfig config) {
-        return client(config, new Channels(config.tls()), new ThreadLoop(), (loop, dialer) -> dialer);
-    }
-
-    /** A running client without labels or watches, which loads gRPC only if its first stream fails. */
-    public static GroveClient clientForOneWrite(ClientConfig config) {
-        Channels channels = new Channels(config.tls());
-        ThreadLoop own = new ThreadLoop(Executors.newSingleThreadScheduledExecutor());
-        AtomicBoolean isFirst = new AtomicBoolean(true);
-        return client(
-                config,
-                channels,
-                own,
-                (loop, grpc) -> (member, listener, frames) -> isFirst.getAndSet(false)
-                        ? new SocketStream(member, channels, loop, listener)
-                        : grpc.dial(member, listener, frames));
+        return client(config, (_, dialer) -> dialer);
     }
 
     /**
@@ -62,15 +45,16 @@ public final class Connections {
      * @param created receives the client's dialer
      */
     public static GroveClient clientOfTest(ClientConfig config, Consumer<CuttableDialer> created) {
-        return client(config, new Channels(config.tls()), new ThreadLoop(), (loop, dialer) -> {
+        return client(config, (loop, dialer) -> {
             CuttableDialer made = new CuttableDialer(loop, dialer);
             created.accept(made);
             return made;
         });
     }
 
-    private static GroveClient client(
-            ClientConfig config, Channels channels, ThreadLoop loop, BiFunction<Loop, Dialer, Dialer> way) {
+    private static GroveClient client(ClientConfig config, BiFunction<Loop, Dialer, Dialer> way) {
+        Channels channels = new Channels(config.tls());
+        ThreadLoop loop = new ThreadLoop();
         GrpcDialer dialer = new GrpcDialer(loop, channels);
         ClientRuntime runtime = environment(loop, way.apply(loop, dialer));
         StreamClient client = new StreamClient(config, runtime);

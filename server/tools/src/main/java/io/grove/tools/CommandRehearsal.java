@@ -1,15 +1,12 @@
 package io.grove.tools;
 
 import io.grove.cli.StandardOutput;
-import io.grove.client.ClientTls;
-import io.grove.client.internal.transport.Channels;
 import io.grove.tools.rehearsal.RehearsalMember;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import javax.net.ServerSocketFactory;
 
 /**
  * Runs client commands once as a training run. The launcher does so in a JVM that records the loaded classes, so that
@@ -17,7 +14,7 @@ import javax.net.ServerSocketFactory;
  * jar that precedes the one with that class.
  */
 public final class CommandRehearsal {
-    /** Commands of each kind: simple reads, writes, and another read. */
+    /** Commands of each kind: reads without a session, and writes in a session. */
     private static final List<List<String>> COMMANDS = List.of(
             List.of("get", "/a"),
             List.of("get", "/a", "--json"),
@@ -25,8 +22,7 @@ public final class CommandRehearsal {
             List.of("stat", "/a"),
             List.of("set", "/a", "a"),
             List.of("create", "/a", "a"),
-            List.of("rm", "/a"),
-            List.of("count", "/"));
+            List.of("rm", "/a"));
 
     private CommandRehearsal() {}
 
@@ -43,20 +39,20 @@ public final class CommandRehearsal {
     static List<Integer> run(String certs) throws IOException {
         List<Integer> exitCodes = new ArrayList<>();
         exitCodes.add(execute(List.of("certs", "init"), "--members=m1=localhost", "--folder=" + certs));
-        var tls =
-                new ClientTls(Path.of(certs, "ca.crt"), Path.of(certs, "m1.crt"), Path.of(certs, "m1.key"), null, null);
-        try (RehearsalMember plain = new RehearsalMember(ServerSocketFactory.getDefault());
-                RehearsalMember secure = new RehearsalMember(new Channels(tls).serverSockets())) {
+        Path certificate = Path.of(certs, "m1.crt");
+        Path key = Path.of(certs, "m1.key");
+        try (RehearsalMember plain = RehearsalMember.plaintext();
+                RehearsalMember secure = RehearsalMember.withTls(certificate, key)) {
             for (List<String> command : COMMANDS) {
                 exitCodes.add(execute(command, "--servers=" + plain.address()));
             }
-            for (List<String> command : List.of(List.of("set", "/a", "a"), List.of("count", "/"))) {
+            for (List<String> command : List.of(List.of("set", "/a", "a"), List.of("get", "/a"))) {
                 exitCodes.add(execute(
                         command,
                         "--servers=" + secure.address(),
-                        "--tls-ca=" + tls.trust(),
-                        "--tls-cert=" + tls.certificate(),
-                        "--tls-key=" + tls.key()));
+                        "--tls-ca=" + Path.of(certs, "ca.crt"),
+                        "--tls-cert=" + certificate,
+                        "--tls-key=" + key));
             }
         }
         return exitCodes;

@@ -51,9 +51,8 @@ final class SessionHandshake {
         Open.Builder open = Open.newBuilder()
                 .setTimeout(RequestMapping.duration(config.sessionTimeout()))
                 .setClientName(config.clientName())
-                .setZone(config.zone());
-        // Copies the labels one by one: putAllLabels would load all protobuf descriptors, even for an empty map.
-        config.identity().labels().forEach(open::putLabels);
+                .setZone(config.zone())
+                .putAllLabels(config.identity().labels());
         return ConnectRequest.newBuilder().setOpen(open).build();
     }
 
@@ -90,7 +89,8 @@ final class SessionHandshake {
     }
 
     /** The handover for a successor, if the session was left to one. From any thread. */
-    @Nullable SessionHandover handover() {
+    @Nullable
+    SessionHandover handover() {
         return handover;
     }
 }

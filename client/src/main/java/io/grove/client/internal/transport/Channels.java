@@ -12,14 +12,10 @@ import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.grpc.netty.InternalNettyChannelBuilder;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
-import io.grpc.netty.shaded.io.netty.handler.ssl.JdkSslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -28,10 +24,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
-import javax.net.ServerSocketFactory;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -93,28 +86,6 @@ public final class Channels {
         return loop.open(configured(member).disableRetry(), bytesArrived);
     }
 
-    /** Connects a socket without gRPC; blocks. Returns the socket itself, or the TLS socket on top of it. */
-    Socket connect(Socket socket, MemberAddress member) throws IOException {
-        List<InetAddress> found = addresses.next(member, List.of(InetAddress.getAllByName(member.host())));
-        socket.connect(new InetSocketAddress(found.get(0), member.port()));
-        socket.setTcpNoDelay(true);
-        if (!(present() instanceof JdkSslContext jdk)) {
-            return socket;
-        }
-        var secured =
-                (SSLSocket) jdk.context().getSocketFactory().createSocket(socket, member.host(), member.port(), true);
-        SSLParameters parameters = new SSLParameters(jdk.cipherSuites().toArray(String[]::new));
-        parameters.setEndpointIdentificationAlgorithm("HTTPS");
-        parameters.setApplicationProtocols(new String[] {"h2"});
-        secured.setSSLParameters(parameters);
-        return secured;
-    }
-
-    /** A server socket factory with the same TLS context, for the mock member in {@code CommandRehearsal}. */
-    public ServerSocketFactory serverSockets() {
-        return ((JdkSslContext) Objects.requireNonNull(present())).context().getServerSocketFactory();
-    }
-
     private NettyChannelBuilder configured(MemberAddress member) {
         NettyChannelBuilder builder = MemberTarget.connectionTo(member, addresses);
         builder.maxInboundMessageSize(FRAME_BYTES_MAX).flowControlWindow(WINDOW_BYTES);
@@ -129,7 +100,8 @@ public final class Channels {
      * The current TLS context; null for plaintext. The files are reread only when they have changed, because this runs
      * on threads that all clients share, even when a thousand clients reconnect.
      */
-    @Nullable SslContext present() {
+    @Nullable
+    SslContext present() {
         Secured last = lastGood;
         if (tls == null || last == null) {
             return null;

@@ -1,7 +1,6 @@
 package io.grove.client.internal.transport;
 
 import io.grpc.Status;
-import java.io.EOFException;
 import java.net.UnknownHostException;
 import java.nio.channels.ClosedChannelException;
 import java.util.Locale;
@@ -31,7 +30,6 @@ final class NetworkFailure {
             return "cannot be reached: its host name cannot be resolved";
         }
         boolean hasHungUp = description.startsWith("Network closed")
-                || cause instanceof EOFException
                 || cause instanceof ClosedChannelException
                 || message.contains("connection reset")
                 || message.contains("broken pipe");

@@ -3,17 +3,14 @@ package io.grove.client.internal.transport;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.EventLoop;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,24 +22,10 @@ public final class ThreadLoop implements Loop {
     private static final Logger LOG = LoggerFactory.getLogger(ThreadLoop.class);
     private static final long CHECK_MS = 10;
 
-    private final ScheduledExecutorService thread;
+    private final EventLoop thread = SharedThreads.OF_PROCESS.takeLoop();
     private final AtomicBoolean isStopped = new AtomicBoolean();
     private final Set<ManagedChannel> channels = ConcurrentHashMap.newKeySet();
     private volatile Consumer<Throwable> bugs = bug -> {};
-    private volatile @Nullable EventLoop network;
-
-    public ThreadLoop() {
-        this(SharedThreads.OF_PROCESS.takeLoop());
-    }
-
-    /**
-     * A loop that runs its tasks on the given single-threaded executor. If that is not a Netty event loop, a shared
-     * Netty thread serves the connections until this loop stops.
-     */
-    public ThreadLoop(ScheduledExecutorService thread) {
-        this.thread = thread;
-        this.network = thread instanceof EventLoop shared ? shared : null;
-    }
 
     /** Opens a channel that is closed, at the latest, when the loop stops. */
     public ManagedChannel open(NettyChannelBuilder builder) {
@@ -51,10 +34,7 @@ public final class ThreadLoop implements Loop {
 
     /** Opens a channel with a listener that runs on the loop and receives the size of each socket read. */
     ManagedChannel open(NettyChannelBuilder builder, IntConsumer bytesArrived) {
-        EventLoop events = Objects.requireNonNullElseGet(network, SharedThreads.OF_PROCESS::takeLoop);
-        network = events;
-        IntConsumer onLoop = events == thread ? bytesArrived : count -> execute(() -> bytesArrived.accept(count));
-        builder.eventLoopGroup(events).channelFactory(() -> ReadObserver.socket(onLoop));
+        builder.eventLoopGroup(thread).channelFactory(() -> ReadObserver.socket(bytesArrived));
         ManagedChannel channel = builder.executor(this).build();
         channels.removeIf(ManagedChannel::isTerminated);
         channels.add(channel);
@@ -108,7 +88,7 @@ public final class ThreadLoop implements Loop {
     }
 
     /**
-     * Gives up this loop's threads once all channels have terminated. Another gRPC thread may still be about to
+     * Gives up this loop's thread once all channels have terminated. Another gRPC thread may still be about to
      * connect, and would log a panic if this thread had exited. Polls, because gRPC reports a channel's termination
      * only to callers that block.
      */
@@ -118,12 +98,7 @@ public final class ThreadLoop implements Loop {
             Future<?> unused = thread.schedule(this::leaveAfterChannels, CHECK_MS, TimeUnit.MILLISECONDS);
             return;
         }
-        if (network != null) {
-            SharedThreads.OF_PROCESS.leaveLoop();
-        }
-        if (network != thread) {
-            thread.shutdownNow();
-        }
+        SharedThreads.OF_PROCESS.leaveLoop();
     }
 
     private void runUnlessStopped(Runnable task) {

@@ -86,8 +86,8 @@ class ArchitectureTest {
      * The tools' classes that may use gRPC and the protocol classes. They are listed by name because they have no
      * package of their own.
      */
-    private static final String ADAPTER_CLASSES =
-            "io\\.grove\\.(tools|migration)\\b.*\\b(HistoryCalls|ClientValues|TenantCalls|MoveCalls|SnappyStream)\\b.*";
+    private static final String ADAPTER_CLASSES = "io\\.grove\\.(tools|migration)\\b.*\\b"
+            + "(HistoryCalls|ClientValues|TenantCalls|MoveCalls|SnappyStream|RehearsalMember)\\b.*";
 
     /** The server's subpackages, from the highest layer to the lowest. */
     private static final List<String[]> SERVER_LAYERS = List.of(
@@ -121,7 +121,7 @@ class ArchitectureTest {
             cli("znode"),
             new String[] {"io.grove.cli"},
             cli("past"),
-            cli("file", "time", "document", "context", "http", "certs", "program", "subtree", "policy", "bench"),
+            cli("file", "time", "document", "context", "certs", "program", "subtree", "policy", "bench"),
             cli("thread"));
 
     private static final String INSIDE_RATIS = "io.grove.ratis.inside";

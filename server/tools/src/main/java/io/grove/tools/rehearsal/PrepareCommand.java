@@ -102,7 +102,6 @@ public final class PrepareCommand implements Callable<Integer> {
                 worst = Math.max(worst, exitCode);
             }
         }
-        // This call uses JSON, as users' short commands do.
         return Math.max(worst, GroveCli.commandLine().execute("ls", "/", "--servers=" + addresses));
     }
 }
