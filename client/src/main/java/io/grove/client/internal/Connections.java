@@ -8,9 +8,9 @@ import io.grove.client.GroveClient;
 import io.grove.client.GroveReader;
 import io.grove.client.MemberAddress;
 import io.grove.client.MemberClient;
+import io.grove.client.ReadOptions;
 import io.grove.client.Root;
 import io.grove.client.internal.session.ClientRuntime;
-import io.grove.client.internal.session.MemberListRefresher;
 import io.grove.client.internal.session.StreamClient;
 import io.grove.client.internal.transport.Channels;
 import io.grove.client.internal.transport.CuttableDialer;
@@ -58,9 +58,6 @@ public final class Connections {
         GrpcDialer dialer = new GrpcDialer(loop, channels);
         ClientRuntime runtime = environment(loop, way.apply(loop, dialer));
         StreamClient client = new StreamClient(config, runtime);
-        if (config.learnMembers()) {
-            client.followMembers();
-        }
         client.start();
         return client;
     }
@@ -94,9 +91,12 @@ public final class Connections {
         Channels channels = secured.servedBy(builder -> loop.open(options.apply(builder)));
         UnaryCaller caller = new UnaryCaller(config, environment(loop, new GrpcDialer(loop, channels)), channels);
         if (config.learnMembers()) {
-            MemberListRefresher.Source source =
-                    MemberListRefresher.polling(new UnaryReader(caller, null, Root.NONE), loop);
-            new MemberListRefresher(loop, source, caller::membersLearned).start();
+            GroveReader reader = new UnaryReader(caller, null, Root.NONE);
+            new MemberListRefresher(
+                            loop,
+                            () -> reader.get(MemberListRefresher.CONFIG, ReadOptions.stale()),
+                            caller::membersLearned)
+                    .start();
         }
         if (!config.zone().isEmpty()) {
             caller.followZone();

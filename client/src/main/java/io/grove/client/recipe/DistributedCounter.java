@@ -17,8 +17,7 @@ import java.util.concurrent.CompletableFuture;
  * A counter shared by many clients; each change is applied exactly once. The znode stores the value as text.
  * Thread-safe.
  *
- * <p>A change is one write, see {@link GroveClient#add}. Before feature level 2 it reads the number and sets it, and
- * retries if another client has changed it meanwhile.
+ * <p>A change is one write; see {@link GroveClient#add}.
  */
 public final class DistributedCounter {
     private final GroveClient client;
@@ -43,9 +42,9 @@ public final class DistributedCounter {
             if (Failures.is(failure, Reason.NO_NODE)) {
                 return begin(summand);
             }
-            // Falls back to read-and-set after BAD_ARGUMENTS too, because this class parses more number formats than
+            // Falls back to read-and-set after BAD_ARGUMENTS, because this class parses more number formats than
             // the ensemble, such as the digits of other scripts.
-            return Failures.is(failure, Reason.UNIMPLEMENTED) || Failures.is(failure, Reason.BAD_ARGUMENTS)
+            return Failures.is(failure, Reason.BAD_ARGUMENTS)
                     ? readAndSet(summand)
                     : CompletableFuture.failedFuture(failure);
         });

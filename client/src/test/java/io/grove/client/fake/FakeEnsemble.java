@@ -224,6 +224,7 @@ public final class FakeEnsemble {
         return Opened.newBuilder()
                 .setSession(SessionCredential.newBuilder().setSessionId(session.id))
                 .setTimeout(session.timeout)
+                .setConfirmationLimit(session.timeout)
                 .setHeader(header("m1"))
                 .setWritesInFlightMax(writesInFlightMax)
                 .setDataBytesMax(dataBytesMax)

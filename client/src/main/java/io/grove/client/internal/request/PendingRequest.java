@@ -38,8 +38,6 @@ public final class PendingRequest<T> {
         REQUEST_TIMEOUT,
         /** As long as the session lives, see {@link io.grove.client.GroveClient#patient}. */
         SESSION,
-        /** An internal request of the library, which does not count against the application's limits. */
-        LIBRARY,
         /** The request only restores a watch or a credential on the current stream, and is dropped with that stream. */
         STREAM
     }
@@ -79,7 +77,7 @@ public final class PendingRequest<T> {
 
     /** Whether the application, rather than the library, made this request. */
     public boolean isFromApplication() {
-        return lifetime == Lifetime.REQUEST_TIMEOUT || lifetime == Lifetime.SESSION;
+        return lifetime != Lifetime.STREAM;
     }
 
     /** Whether the request waits for its response until the session ends. */
@@ -139,8 +137,7 @@ public final class PendingRequest<T> {
             long zxid = response.getWriteZxid() == 0 ? response.getZxid() : response.getWriteZxid();
             return failure(ErrorMapping.exception(response.getError(), zxid));
         }
-        GroveException ignored = FirstNumbersCheck.failure(template, response);
-        return ignored == null ? promise.successCallback(() -> mapping.apply(response)) : failure(ignored);
+        return promise.successCallback(() -> mapping.apply(response));
     }
 
     /** Returns the callback that fails the future. */

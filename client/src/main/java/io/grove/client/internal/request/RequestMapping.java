@@ -184,9 +184,8 @@ public final class RequestMapping {
         Request request = Request.newBuilder()
                 .setAddWatch(addWatchRequest(carryOver.entry()).setFromZxid(carryOver.fromZxid()))
                 .build();
-        boolean isFromLibrary = carryOver.entry().owner == PendingRequest.Lifetime.LIBRARY;
         return new PendingRequest<>(
-                isFromLibrary ? request : RootMapping.whole(root, request),
+                RootMapping.whole(root, request),
                 response -> true,
                 carryOver.entry(),
                 PendingRequest.Lifetime.STREAM);

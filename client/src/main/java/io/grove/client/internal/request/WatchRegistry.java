@@ -1,6 +1,5 @@
 package io.grove.client.internal.request;
 
-import io.grove.api.v1.Opened;
 import io.grove.api.v1.Response;
 import io.grove.api.v1.Turn;
 import io.grove.client.GroveException;
@@ -16,7 +15,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /**
  * The watches of a client, one-shot and persistent, with the zxid from which each has to resume after a reconnect.
@@ -31,9 +29,6 @@ import java.util.regex.Pattern;
  * <p>Used on the event loop, unless a method documents otherwise.
  */
 public final class WatchRegistry {
-    private static final Pattern CONTENDER = Pattern.compile("(lock-|candidate-|latch-|__(r?lock|READ|WRIT)__)$");
-
-    private boolean memberSeesAllContenders;
     private final Map<Long, Entry> entries = new ConcurrentHashMap<>();
     private final AtomicLong ids = new AtomicLong();
     private long completeZxid;
@@ -148,20 +143,10 @@ public final class WatchRegistry {
         };
     }
 
-    /**
-     * Records whether the member of a newly opened stream has reliable lock queue watches. Members of earlier releases
-     * may notify a contender although others are ahead of it in the lock queue.
-     */
-    public void opened(Opened response) {
-        memberSeesAllContenders = response.hasConfirmationLimit();
-    }
-
     /** Handles the response to a create request; returns the callbacks for the znode's lock queue watch. */
     public List<Runnable> created(Entry entry, Response response) {
         Turn turn = response.getCreate().getTurn();
-        boolean isIncomplete =
-                !memberSeesAllContenders && CONTENDER.matcher(entry.path).find();
-        if (isIncomplete || (turn != Turn.TURN_OF_OTHERS && turn != Turn.TURN_COME)) {
+        if (turn != Turn.TURN_OF_OTHERS && turn != Turn.TURN_COME) {
             drop(entry);
             return List.of();
         }

@@ -10,9 +10,8 @@ import org.jspecify.annotations.Nullable;
  * The heartbeats of one open stream: when the next is due, how a response affects the {@link Lease}, and when to leave
  * the member. Used on the event loop.
  *
- * <p>A member that announces a confirmation limit (its timeout for reaching a leader) acknowledges a heartbeat only
- * after a leader has confirmed it. A member of an earlier release acknowledges immediately, and reports when it has
- * lost contact with the ensemble.
+ * <p>A member acknowledges a heartbeat only after a leader has confirmed it, and waits for that at most its confirmation
+ * limit.
  */
 final class Heartbeats {
     private static final long CONTACT_GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -27,14 +26,12 @@ final class Heartbeats {
     private long receivedNanos;
     private long listeningSinceNanos;
     private boolean wasSilent;
-    private boolean areAcksValid = true;
     private @Nullable Long outOfContactSinceNanos;
 
     /**
      * Created when the member has opened or attached the session.
      *
-     * @param limitNanos how long the member waits for a leader to confirm a heartbeat; 0 if it acknowledges without a
-     *     leader
+     * @param limitNanos how long the member waits for a leader to confirm a heartbeat
      * @param asked when the first frame of the stream was sent
      */
     Heartbeats(Lease lease, long limitNanos, Moment asked, long nowNanos) {
@@ -58,7 +55,7 @@ final class Heartbeats {
     /** Handles the acknowledgment of the oldest pending heartbeat. */
     void onAck() {
         Moment sent = pending.poll();
-        if (sent != null && areAcksValid) {
+        if (sent != null) {
             lease.confirmed(sent);
         }
     }
@@ -78,31 +75,12 @@ final class Heartbeats {
         }
     }
 
-    /**
-     * Handles the member's report on the stream that it has lost or regained contact with the ensemble. Acknowledgments
-     * that follow extend the lease only while it is in contact.
-     */
-    void contactChanged(boolean isInContact, long nowNanos) {
-        areAcksValid = isInContact;
-        probed(isInContact, nowNanos);
-    }
-
-    /**
-     * Records whether the member is in contact with the ensemble, as reported to a call outside the stream. The report
-     * proves nothing about acknowledgments still queued in the stream.
-     */
+    /** Records whether the member is in contact with the ensemble, as reported to a call outside the stream. */
     void probed(boolean isInContact, long nowNanos) {
         if (isInContact) {
             outOfContactSinceNanos = null;
         } else if (outOfContactSinceNanos == null) {
             outOfContactSinceNanos = nowNanos;
-        }
-    }
-
-    /** Handles the acknowledgment of a heartbeat that was sent outside the stream at {@code sent}. */
-    void keptAlive(Moment sent) {
-        if (limitNanos > 0) {
-            lease.confirmed(sent);
         }
     }
 
@@ -145,13 +123,13 @@ final class Heartbeats {
      */
     private long nanosToSilence(long nowNanos) {
         long quietNanos = nowNanos - receivedNanos;
-        long anyMember = 2 * periodNanos() - quietNanos;
+        long withoutInput = 2 * periodNanos() - quietNanos;
         Moment oldest = pending.peek();
-        if (oldest == null || limitNanos == 0) {
-            return anyMember;
+        if (oldest == null) {
+            return withoutInput;
         }
         long waitedNanos = Math.min(nowNanos - oldest.nanos(), nowNanos - listeningSinceNanos);
-        return Math.min(anyMember, limitNanos - Math.min(quietNanos, waitedNanos));
+        return Math.min(withoutInput, limitNanos - Math.min(quietNanos, waitedNanos));
     }
 
     /**

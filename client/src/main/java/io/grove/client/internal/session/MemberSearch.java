@@ -3,7 +3,6 @@ package io.grove.client.internal.session;
 import io.grove.api.v1.ZoneAdvice;
 import io.grove.client.ClientConfig;
 import io.grove.client.GroveException;
-import io.grove.client.GroveException.Reason;
 import io.grove.client.MemberAddress;
 import io.grove.client.internal.transport.AddressProblems;
 import io.grove.client.internal.transport.MemberRotation;
@@ -45,7 +44,7 @@ final class MemberSearch {
 
     private String cluster = "";
     private long retryAfterMs;
-    private int tlsFailuresInARow;
+    private int incompatibleInARow;
 
     /**
      * Failed attempts since an address learned from the ensemble first reported the session as gone, including that
@@ -114,7 +113,7 @@ final class MemberSearch {
         rotation.succeeded();
         outcomes.clear();
         failed.clear();
-        tlsFailuresInARow = 0;
+        incompatibleInARow = 0;
         attemptsInDoubt = 0;
     }
 
@@ -138,7 +137,7 @@ final class MemberSearch {
         outcomes.put(current(), String.valueOf(problem.getMessage()));
         failed.add(current());
         retryAfterMs = end.retryAfterMs();
-        tlsFailuresInARow = problem.reason() == Reason.TLS_FAILED ? tlsFailuresInARow + 1 : 0;
+        incompatibleInARow = end.isIncompatible() ? incompatibleInARow + 1 : 0;
         attemptsInDoubt += attemptsInDoubt > 0 || end.deniesSession() ? 1 : 0;
     }
 
@@ -147,9 +146,9 @@ final class MemberSearch {
         return failed.size() >= rotation.size();
     }
 
-    /** Whether TLS has failed at every address, so that retrying would not help. */
-    boolean isTlsHopeless() {
-        return tlsFailuresInARow >= round();
+    /** Whether every address is {@linkplain StreamEnd#isIncompatible incompatible}, so that retrying would not help. */
+    boolean isHopeless() {
+        return incompatibleInARow >= round();
     }
 
     /**

@@ -94,11 +94,6 @@ final class SessionConnection implements StreamAttempt.Owner {
         });
     }
 
-    /** Sets the source of the member list, for members that do not send the list. Call before {@link #start}. */
-    void followMembers(MemberListRefresher.Source source) {
-        streams.followMembers(source);
-    }
-
     /** Queues a request for sending. From any thread. */
     void submit(PendingRequest<?> request) {
         traffic.submit(request);
@@ -322,8 +317,9 @@ final class SessionConnection implements StreamAttempt.Owner {
     }
 
     private void reject(GroveException why) {
-        // TLS is given up only when it has failed at every address, so the error names them all.
-        end = why.reason() == Reason.TLS_FAILED
+        // The client gives up on incompatible members only when it has tried every address, so the error names them
+        // all.
+        end = streams.search().isHopeless()
                 ? new GroveException(why.reason(), streams.search().toString())
                 : why;
         outages.gaveUp(end);
@@ -459,11 +455,6 @@ final class SessionConnection implements StreamAttempt.Owner {
             step(event);
         }
         continueClosing();
-    }
-
-    @Override
-    public void contactChanged() {
-        ticks.resume();
     }
 
     @Override

@@ -29,7 +29,6 @@ final class SessionStreams {
 
     private @Nullable StreamAttempt attempt;
     private Loop.Timer timer = () -> {};
-    private @Nullable MemberListRefresher refresher;
     private boolean isLeaving;
     private boolean isGoingAway;
     private long movedNanos;
@@ -62,12 +61,9 @@ final class SessionStreams {
     }
 
     /** The current stream; null between streams. */
-    @Nullable StreamAttempt attempt() {
+    @Nullable
+    StreamAttempt attempt() {
         return attempt;
-    }
-
-    void followMembers(MemberListRefresher.Source source) {
-        refresher = new MemberListRefresher(loop, source, search::learned);
     }
 
     void dial(long lastZxidSeen, StreamAttempt.Owner owner) {
@@ -118,9 +114,6 @@ final class SessionStreams {
     void opened(Opened response) {
         search.served(response.getHeader().getCluster());
         learned(response.getMembersList(), response.getZoneAdvice());
-        if (refresher != null && !response.hasConfirmationLimit()) {
-            refresher.start();
-        }
     }
 
     /** Records the member list and the members in the client's zone. Call {@link #leaveIfDue} afterwards. */

@@ -78,9 +78,6 @@ final class StreamAttempt implements Dialer.Listener {
         /** The stream has ended, or is useless; the owner has to drop it. */
         void ended(StreamEnd end);
 
-        /** The member has lost or regained contact with the ensemble. */
-        void contactChanged();
-
         /** The stream can send frames. */
         void capacity();
 
@@ -201,10 +198,7 @@ final class StreamAttempt implements Dialer.Listener {
                 heartbeats.onAck();
                 owner.acknowledged(frame.getHeartbeatAck());
             }
-            case CONTACT_CHANGED -> {
-                heartbeats.contactChanged(frame.getContactChanged().getInContact(), now);
-                owner.contactChanged();
-            }
+            case CONTACT_CHANGED -> owner.ended(StreamEnd.ofOldMember(member)); // Only old members send this frame.
             case CLOSED -> owner.closed();
             case OPENED, ITEMS, FRAME_NOT_SET -> {} // Handled above, or a frame type of a later protocol version.
         }
@@ -216,11 +210,16 @@ final class StreamAttempt implements Dialer.Listener {
             ended(StreamEnd.ofForeign(cluster));
             return;
         }
+        long limitNanos =
+                ResponseMapping.duration(response.getConfirmationLimit()).toNanos();
+        if (limitNanos <= 0) {
+            // Such a member acknowledges heartbeats without asking a leader, so a lease from it would prove nothing.
+            owner.ended(StreamEnd.ofOldMember(member));
+            return;
+        }
         limit.cancel();
         permit.end();
         lease.granted(ResponseMapping.duration(response.getTimeout()).toNanos(), asked);
-        long limitNanos =
-                ResponseMapping.duration(response.getConfirmationLimit()).toNanos();
         heartbeats = new Heartbeats(lease, limitNanos, asked, nowNanos);
         owner.opened(response);
     }
@@ -305,7 +304,7 @@ final class StreamAttempt implements Dialer.Listener {
             beats.received(now);
             isInContact.ifPresent(contact -> beats.probed(contact, now));
             if (isInContact.orElse(false)) {
-                beats.keptAlive(sent);
+                lease.confirmed(sent);
             }
         });
     }

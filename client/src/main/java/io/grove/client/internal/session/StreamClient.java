@@ -91,16 +91,8 @@ public final class StreamClient extends Reads implements GroveClient {
         connection = origin.connection;
         requestTimeout = origin.requestTimeout;
         this.lifetime = lifetime;
-        tracing = lifetime == Lifetime.LIBRARY ? null : origin.tracing;
-        root = lifetime == Lifetime.LIBRARY ? Root.NONE : origin.root;
-    }
-
-    /**
-     * Makes the client read the member list from the config znode if its member does not send the list. Call before
-     * {@link #start}.
-     */
-    public void followMembers() {
-        connection.followMembers(MemberListRefresher.watching(ofLibrary()));
+        tracing = origin.tracing;
+        root = origin.root;
     }
 
     public void start() {
@@ -278,14 +270,6 @@ public final class StreamClient extends Reads implements GroveClient {
     @Override
     public GroveClient patient() {
         return new StreamClient(this, Lifetime.SESSION);
-    }
-
-    /**
-     * A view for the library's internal requests and watches, which do not count against the application's limits and
-     * which the application cannot remove.
-     */
-    GroveClient ofLibrary() {
-        return new StreamClient(this, Lifetime.LIBRARY);
     }
 
     @Override

@@ -26,7 +26,7 @@ final class StreamEndPolicy {
         return switch (end.error().reason()) {
             case SESSION_EXPIRED, WRONG_SECRET -> wasServed ? Event.GONE : attachDenied(now);
             case BAD_ARGUMENTS -> rejected();
-            case TLS_FAILED -> search.isTlsHopeless() ? rejected() : Event.BROKEN;
+            case TLS_FAILED, UNIMPLEMENTED -> search.isHopeless() ? rejected() : Event.BROKEN;
             default -> Event.BROKEN;
         };
     }

@@ -2,9 +2,11 @@ package io.grove.client.internal.transport;
 
 import io.grpc.netty.shaded.io.netty.channel.EventLoop;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.IoHandlerFactory;
+import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
-import io.grpc.netty.shaded.io.netty.channel.epoll.EpollEventLoopGroup;
-import io.grpc.netty.shaded.io.netty.channel.nio.NioEventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.epoll.EpollIoHandler;
+import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.grpc.netty.shaded.io.netty.util.concurrent.FastThreadLocalThread;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
@@ -58,16 +60,10 @@ public final class SharedThreads {
     }
 
     /** The event loop for one more client's network and timers, until {@link #leaveLoop}. */
-    @SuppressWarnings("deprecation") // Older supported gRPC versions bundle Netty 4.1, with no newer event loop API.
     synchronized EventLoop takeLoop() {
         if (loops == null) {
-            ThreadFactory threads = daemons("grove-client");
-            // With a conditional expression, JDK 25 would refer to the common superclass, which Netty 4.1 lacks.
-            if (Epoll.isAvailable()) {
-                loops = new EpollEventLoopGroup(PROCESSORS, threads);
-            } else {
-                loops = new NioEventLoopGroup(PROCESSORS, threads);
-            }
+            IoHandlerFactory io = Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
+            loops = new MultiThreadIoEventLoopGroup(PROCESSORS, daemons("grove-client"), io);
         }
         users++;
         return loops.next();

@@ -32,6 +32,14 @@ public record StreamEnd(GroveException error, String cluster, boolean isBreak) {
         return ofNetwork("belongs to another ensemble, '" + cluster + "'");
     }
 
+    /** The end of a stream whose member runs a release that this library does not support. */
+    public static StreamEnd ofOldMember(MemberAddress member) {
+        return new StreamEnd(new GroveException(
+                Reason.UNIMPLEMENTED,
+                "member " + member + " is older than Grove 0.3.0; upgrade it to 0.3.0 first: docs/operate/upgrade.md,"
+                        + " From a release before 0.3"));
+    }
+
     /** The end of a stream without a Grove error: a normal end, or one that the network or gRPC caused. */
     public static StreamEnd ofNetwork(String message) {
         return new StreamEnd(new GroveException(Reason.REQUEST_TIMEOUT, message), "", true);
@@ -103,6 +111,14 @@ public record StreamEnd(GroveException error, String cluster, boolean isBreak) {
     /** Whether the member reports that the session, with the client's secret, does not exist. */
     public boolean deniesSession() {
         return error.reason() == Reason.SESSION_EXPIRED || error.reason() == Reason.WRONG_SECRET;
+    }
+
+    /**
+     * Whether the member's TLS settings or release rule out a session, so that another attempt would fail too. A stream
+     * that broke with UNIMPLEMENTED does not show that, because a proxy that is starting gives the same response.
+     */
+    public boolean isIncompatible() {
+        return error.reason() == Reason.TLS_FAILED || (error.reason() == Reason.UNIMPLEMENTED && !isBreak);
     }
 
     /** How long the member asks to wait before the next attempt; 0 when it does not. */

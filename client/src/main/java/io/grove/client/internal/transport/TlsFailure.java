@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Distinguishes failures of TLS, which would occur again, from those of the network. */
 final class TlsFailure {
-    /** Precedes the name of a received alert in the JDK's message. Java 25 has more text before it than Java 17. */
+    /** Precedes the name of a received alert in the JDK's message. */
     private static final String ALERT = "Received fatal alert: ";
 
     private static final String EXPIRED = "certificate_expired";

@@ -45,11 +45,11 @@ final class FakeDialer implements Dialer {
     /** Members that respond to everything except heartbeats. */
     final Set<MemberAddress> unconfirmed = new HashSet<>();
 
-    /**
-     * The time limit that members announce for a leader to confirm a heartbeat; zero simulates members of an earlier
-     * version.
-     */
-    Duration confirmationLimit = Duration.ZERO;
+    /** Members that announce no confirmation limit, like those of release 0.1. */
+    final Set<MemberAddress> old = new HashSet<>();
+
+    /** The time limit that members announce for a leader to confirm a heartbeat. */
+    Duration confirmationLimit = Duration.ofMillis(TestClient.TIMEOUT_MS);
 
     /** The addresses that members announce when a session is opened or attached. */
     List<String> named = List.of();
@@ -254,11 +254,13 @@ final class FakeDialer implements Dialer {
         /** Adds the member-specific fields that the fake ensemble does not know. */
         private ConnectResponse described(ConnectResponse plain) {
             ConnectResponse.Builder frame = plain.toBuilder();
-            if (frame.hasOpened() && !confirmationLimit.isZero()) {
-                frame.getOpenedBuilder().setConfirmationLimit(RequestMapping.duration(confirmationLimit));
-            }
             if (frame.hasOpened()) {
-                frame.getOpenedBuilder().addAllMembers(named);
+                frame.getOpenedBuilder()
+                        .setConfirmationLimit(RequestMapping.duration(confirmationLimit))
+                        .addAllMembers(named);
+            }
+            if (frame.hasOpened() && old.contains(member)) {
+                frame.getOpenedBuilder().clearConfirmationLimit();
             }
             ZoneAdvice.Builder advice = ZoneAdvice.newBuilder().setInside(zone.contains(member));
             zone.stream().filter(other -> !other.equals(member)).forEach(other -> advice.addMembers(other.toString()));

@@ -2,8 +2,6 @@ package io.grove.client.internal.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grove.api.v1.ConnectResponse;
-import io.grove.api.v1.ContactChanged;
 import io.grove.client.CreateOptions;
 import io.grove.client.ReadOptions;
 import io.grove.client.SessionEvent;
@@ -252,24 +250,6 @@ class LeaseTest {
         test.loop.advance(TestClient.TIMEOUT_MS);
 
         assertThat(test.sessionEvents).containsExactly(SessionEvent.CONNECTED);
-    }
-
-    @Test
-    void soleMemberOutOfContactExtendsNoLeaseAndIsRedialed() {
-        TestClient test = new TestClient(1, new FakeEnsemble(), TestClient.config("a:1")).connected();
-        test.loop.advance(500);
-        test.dialer
-                .last()
-                .inject(ConnectResponse.newBuilder()
-                        .setContactChanged(ContactChanged.newBuilder().setInContact(false))
-                        .build());
-        Duration before = test.client.leaseRemaining();
-
-        test.loop.advance(900);
-        assertThat(test.client.leaseRemaining()).isEqualTo(before.minusMillis(900));
-        test.loop.advance(400);
-
-        assertThat(test.dialer.begun).hasSize(2);
     }
 
     @Test

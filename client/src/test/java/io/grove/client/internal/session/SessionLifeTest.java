@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.grove.api.v1.Closed;
 import io.grove.api.v1.ConnectResponse;
-import io.grove.api.v1.ContactChanged;
 import io.grove.client.CreateOptions;
 import io.grove.client.Credential;
 import io.grove.client.GroveException;
@@ -47,7 +46,6 @@ class SessionLifeTest {
         SCENARIOS.put("moves to another member", SessionLifeTest::movesToAnotherMember);
         SCENARIOS.put("leaves a silent member", SessionLifeTest::leavesSilentMember);
         SCENARIOS.put("outlives members without a leader", SessionLifeTest::outlivesMembersWithoutLeader);
-        SCENARIOS.put("leaves a member out of contact", SessionLifeTest::leavesMemberOutOfContact);
         SCENARIOS.put("expired by the ensemble while connected", SessionLifeTest::expiredWhileConnected);
         SCENARIOS.put("closed by the ensemble unasked", SessionLifeTest::closedUnasked);
         SCENARIOS.put("expired by the ensemble while away", SessionLifeTest::expiredWhileAway);
@@ -219,28 +217,6 @@ class SessionLifeTest {
 
         assertThat(test.client.state()).isEqualTo(SessionState.CONNECTED);
         assertThat(test.dialer.last().member).isNotEqualTo(first.member);
-    }
-
-    private static void leavesMemberOutOfContact(TestClient test) {
-        test.connected();
-        FakeDialer.Stream first = test.dialer.last();
-        first.inject(contact(false));
-        test.loop.advance(TestClient.TIMEOUT_MS / 3 - 200);
-        first.inject(contact(true));
-        test.loop.advance(TestClient.TIMEOUT_MS);
-        assertThat(test.dialer.last()).isSameAs(first);
-
-        first.inject(contact(false));
-        test.loop.advance(TestClient.TIMEOUT_MS / 3 + 400);
-
-        assertThat(test.dialer.last().member).isNotEqualTo(first.member);
-        assertThat(test.client.state()).isEqualTo(SessionState.CONNECTED);
-    }
-
-    private static ConnectResponse contact(boolean has) {
-        return ConnectResponse.newBuilder()
-                .setContactChanged(ContactChanged.newBuilder().setInContact(has))
-                .build();
     }
 
     private static void expiredWhileConnected(TestClient test) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grove.api.v1.ConnectRequest;
 import io.grove.client.CreateOptions;
 import io.grove.client.DeleteOptions;
-import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
 import io.grove.client.Operation;
 import io.grove.client.ReadOptions;
@@ -181,22 +180,17 @@ class WatchTest {
         assertThat(delivered).containsExactly("CHILDREN_CHANGED /");
     }
 
-    /**
-     * The library watches the member list itself; locks, elections and groups set their watches through
-     * {@code patient()}.
-     */
+    /** Locks, elections and groups set their watches through {@code patient()}. */
     @Test
     void applicationCannotRemoveTheLibrarysWatches() {
         test.await(test.client.create("/a", null, CreateOptions.persistent()));
-        for (GroveClient client : List.of(test.client.ofLibrary(), test.client.patient())) {
-            test.await(client.get("/a", ReadOptions.session().withWatch(listener)));
-        }
+        test.await(test.client.patient().get("/a", ReadOptions.session().withWatch(listener)));
         test.await(test.client.get("/a", ReadOptions.session().withWatch(event -> delivered.add("the program's"))));
 
         test.await(test.client.removeAllWatches());
         test.await(test.client.removeWatches("/a"));
         test.await(test.client.set("/a", new byte[1], SetOptions.any()));
 
-        assertThat(delivered).containsExactly("DATA_CHANGED /a", "DATA_CHANGED /a");
+        assertThat(delivered).containsExactly("DATA_CHANGED /a");
     }
 }

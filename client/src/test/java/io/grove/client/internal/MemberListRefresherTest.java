@@ -1,4 +1,4 @@
-package io.grove.client.internal.session;
+package io.grove.client.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,9 +13,10 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** How a client reads the member list when its stream does not announce the members. */
+/** How a client without a session reads the member list. */
 class MemberListRefresherTest {
     private static final Stat NO_STAT = new Stat(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NodeKind.PERSISTENT, 0);
 
@@ -32,29 +33,25 @@ class MemberListRefresherTest {
                 .containsExactly(new MemberAddress("h1", 1), new MemberAddress("::1", 4));
     }
 
-    /** After the first read, the list is reread only when it has changed or the read has failed. */
     @Test
-    void rereadsTheMemberListAfterAChangeOrAFailure() {
+    void rereadsTheMemberListAfterAResponseOrAFailure() {
         TestLoop loop = new TestLoop();
-        Deque<Runnable> changes = new ArrayDeque<>();
         Deque<CompletableFuture<Znode>> reads = new ArrayDeque<>();
         List<List<MemberAddress>> learned = new ArrayList<>();
-        MemberListRefresher.Source source = changed -> {
-            changes.add(changed);
+        Supplier<CompletableFuture<Znode>> read = () -> {
             reads.add(new CompletableFuture<>());
             return reads.getLast();
         };
-        new MemberListRefresher(loop, source, learned::add).start();
+        new MemberListRefresher(loop, read, learned::add).start();
         loop.advance(5_000);
         assertThat(reads).hasSize(1);
 
         reads.getLast().complete(config("server.m1=h1:3:2:participant;1"));
-        loop.advance(600_000);
+        loop.advance(4_000);
         assertThat(learned).containsExactly(List.of(new MemberAddress("h1", 1)));
         assertThat(reads).hasSize(1);
 
-        changes.getLast().run();
-        loop.runReady();
+        loop.advance(1_000);
         assertThat(reads).hasSize(2);
         reads.getLast().completeExceptionally(new IllegalStateException("no answer"));
         loop.advance(5_000);
