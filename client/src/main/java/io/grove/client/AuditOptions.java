@@ -37,20 +37,6 @@ public record AuditOptions(
         operations = Set.copyOf(operations);
     }
 
-    /** Creates options without a tenant filter. */
-    public AuditOptions(
-            String path,
-            Optional<Instant> since,
-            Optional<Instant> until,
-            String user,
-            Set<String> operations,
-            boolean isRefused,
-            int pageSize,
-            String pageToken,
-            String afterToken) {
-        this(path, since, until, user, operations, isRefused, pageSize, pageToken, afterToken, "");
-    }
-
     /** A copy that selects only this tenant's records. */
     public AuditOptions ofTenant(String name) {
         return new AuditOptions(path, since, until, user, operations, isRefused, pageSize, pageToken, afterToken, name);
@@ -58,7 +44,7 @@ public record AuditOptions(
 
     /** Selects all records, newest first. */
     public static AuditOptions all() {
-        return new AuditOptions("", Optional.empty(), Optional.empty(), "", Set.of(), false, 0, "", "");
+        return new AuditOptions("", Optional.empty(), Optional.empty(), "", Set.of(), false, 0, "", "", "");
     }
 
     /** A copy that selects the next page, given {@link AuditPage#nextPageToken()}. */

@@ -33,19 +33,6 @@ public record AuditRecord(
         tenants = List.copyOf(tenants);
     }
 
-    /** Creates a record that concerns no tenant. */
-    public AuditRecord(
-            Instant time,
-            long zxid,
-            String member,
-            Client client,
-            String operation,
-            List<String> paths,
-            String outcome,
-            String detail) {
-        this(time, zxid, member, client, operation, paths, outcome, detail, List.of());
-    }
-
     /**
      * The client that made a request.
      *

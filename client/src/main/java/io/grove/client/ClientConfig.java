@@ -63,81 +63,6 @@ public record ClientConfig(
         }
     }
 
-    /** A configuration without a zone. */
-    public ClientConfig(
-            List<MemberAddress> members,
-            Duration sessionTimeout,
-            String clientName,
-            Duration requestTimeout,
-            ClientLimits limits,
-            @Nullable ClientTls tls,
-            ClientIdentity identity,
-            @Nullable Tracing tracing,
-            boolean learnMembers,
-            Root root) {
-        this(
-                members,
-                sessionTimeout,
-                clientName,
-                requestTimeout,
-                limits,
-                tls,
-                identity,
-                tracing,
-                learnMembers,
-                root,
-                "");
-    }
-
-    /** A configuration without a root. */
-    public ClientConfig(
-            List<MemberAddress> members,
-            Duration sessionTimeout,
-            String clientName,
-            Duration requestTimeout,
-            ClientLimits limits,
-            @Nullable ClientTls tls,
-            ClientIdentity identity,
-            @Nullable Tracing tracing,
-            boolean learnMembers) {
-        this(
-                members,
-                sessionTimeout,
-                clientName,
-                requestTimeout,
-                limits,
-                tls,
-                identity,
-                tracing,
-                learnMembers,
-                Root.NONE);
-    }
-
-    /** A configuration with member discovery enabled. */
-    public ClientConfig(
-            List<MemberAddress> members,
-            Duration sessionTimeout,
-            String clientName,
-            Duration requestTimeout,
-            ClientLimits limits,
-            @Nullable ClientTls tls,
-            ClientIdentity identity,
-            @Nullable Tracing tracing) {
-        this(members, sessionTimeout, clientName, requestTimeout, limits, tls, identity, tracing, true);
-    }
-
-    /** A configuration without tracing, and with member discovery enabled. */
-    public ClientConfig(
-            List<MemberAddress> members,
-            Duration sessionTimeout,
-            String clientName,
-            Duration requestTimeout,
-            ClientLimits limits,
-            @Nullable ClientTls tls,
-            ClientIdentity identity) {
-        this(members, sessionTimeout, clientName, requestTimeout, limits, tls, identity, null);
-    }
-
     /**
      * The default configuration: a session timeout of 10 s, a request timeout of 30 s, default limits, and no TLS.
      *
@@ -164,7 +89,11 @@ public record ClientConfig(
                 Duration.ofSeconds(30),
                 ClientLimits.DEFAULT,
                 null,
-                ClientIdentity.NONE);
+                ClientIdentity.NONE,
+                null,
+                true,
+                Root.NONE,
+                "");
     }
 
     /**
@@ -294,11 +223,13 @@ public record ClientConfig(
         Duration requestTimeout;
         ClientLimits limits;
 
-        @Nullable ClientTls tls;
+        @Nullable
+        ClientTls tls;
 
         ClientIdentity identity;
 
-        @Nullable Tracing tracing;
+        @Nullable
+        Tracing tracing;
 
         boolean learnMembers;
         Root root;

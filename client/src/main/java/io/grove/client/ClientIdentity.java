@@ -20,7 +20,8 @@ public record ClientIdentity(
         Optional<SessionHandover> session,
         Optional<TokenSource> token) {
     /** No labels, no credentials, and a new session. */
-    public static final ClientIdentity NONE = new ClientIdentity(Map.of(), List.of(), Optional.empty());
+    public static final ClientIdentity NONE =
+            new ClientIdentity(Map.of(), List.of(), Optional.empty(), Optional.empty());
 
     private static final int LABELS_MAX = 16;
     private static final int CHARACTERS_MAX = 200;
@@ -43,10 +44,5 @@ public record ClientIdentity(
                 throw new IllegalArgumentException("a label is longer than " + CHARACTERS_MAX + " characters");
             }
         });
-    }
-
-    /** An identity without tokens. */
-    public ClientIdentity(Map<String, String> labels, List<Credential> credentials, Optional<SessionHandover> session) {
-        this(labels, credentials, session, Optional.empty());
     }
 }

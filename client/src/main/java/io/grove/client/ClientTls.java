@@ -32,14 +32,9 @@ public record ClientTls(
         }
     }
 
-    /** TLS settings for files that need no passwords. */
-    public ClientTls(Path trust, @Nullable Path certificate, @Nullable Path key) {
-        this(trust, certificate, key, null, null);
-    }
-
     /** Verifies members against these CAs, and sends no client certificate. */
     public static ClientTls trusting(Path trust) {
-        return new ClientTls(trust, null, null);
+        return new ClientTls(trust, null, null, null, null);
     }
 
     /** Returns a copy with a client certificate and its key, for mutual TLS (mTLS). */

@@ -44,66 +44,44 @@ public record CreateOptions(
         }
     }
 
-    /** Options with an initial version and sequence number of 0. */
-    public CreateOptions(
-            CreateMode mode,
-            Optional<Acl> acl,
-            Optional<Duration> ttl,
-            IfExists ifExists,
-            CreateParents createParents,
-            @Nullable TurnWatch turn) {
-        this(mode, acl, ttl, ifExists, createParents, turn, 0, 0);
-    }
-
-    /** Options without a watch. */
-    public CreateOptions(
-            CreateMode mode,
-            Optional<Acl> acl,
-            Optional<Duration> ttl,
-            IfExists ifExists,
-            CreateParents createParents) {
-        this(mode, acl, ttl, ifExists, createParents, null);
-    }
-
     /** Options with the open ACL. The create fails if the znode exists or its parent does not. */
-    public CreateOptions(CreateMode mode) {
-        this(mode, Optional.empty(), Optional.empty(), IfExists.FAIL, CreateParents.NO);
+    private static CreateOptions of(CreateMode mode, Optional<Duration> ttl) {
+        return new CreateOptions(mode, Optional.empty(), ttl, IfExists.FAIL, CreateParents.NO, null, 0, 0);
     }
 
     /** A persistent znode, which exists until it is deleted. */
     public static CreateOptions persistent() {
-        return new CreateOptions(CreateMode.PERSISTENT);
+        return of(CreateMode.PERSISTENT, Optional.empty());
     }
 
     /** An ephemeral znode, which is deleted when this client's session ends. */
     public static CreateOptions ephemeral() {
-        return new CreateOptions(CreateMode.EPHEMERAL);
+        return of(CreateMode.EPHEMERAL, Optional.empty());
     }
 
     /** A persistent znode, with a sequence number appended to its name. */
     public static CreateOptions persistentSequential() {
-        return new CreateOptions(CreateMode.PERSISTENT_SEQUENTIAL);
+        return of(CreateMode.PERSISTENT_SEQUENTIAL, Optional.empty());
     }
 
     /** An ephemeral znode, with a sequence number appended to its name. */
     public static CreateOptions ephemeralSequential() {
-        return new CreateOptions(CreateMode.EPHEMERAL_SEQUENTIAL);
+        return of(CreateMode.EPHEMERAL_SEQUENTIAL, Optional.empty());
     }
 
     /** A container znode, which the ensemble deletes some time after its last child is deleted. */
     public static CreateOptions container() {
-        return new CreateOptions(CreateMode.CONTAINER);
+        return of(CreateMode.CONTAINER, Optional.empty());
     }
 
     /** A TTL znode, which the ensemble deletes once it has no children and its data has not been set for this time. */
     public static CreateOptions withTtl(Duration ttl) {
-        return new CreateOptions(CreateMode.TTL, Optional.empty(), Optional.of(ttl), IfExists.FAIL, CreateParents.NO);
+        return of(CreateMode.TTL, Optional.of(ttl));
     }
 
     /** A TTL znode, with a sequence number appended to its name. See {@link #withTtl}. */
     public static CreateOptions sequentialWithTtl(Duration ttl) {
-        return new CreateOptions(
-                CreateMode.TTL_SEQUENTIAL, Optional.empty(), Optional.of(ttl), IfExists.FAIL, CreateParents.NO);
+        return of(CreateMode.TTL_SEQUENTIAL, Optional.of(ttl));
     }
 
     /** Returns a copy with this ACL. */
@@ -129,9 +107,7 @@ public record CreateOptions(
 
     /**
      * Returns a copy with an initial version and sequence number, for a znode that replaces a deleted or moved znode.
-     * Each number is 0 to 999,999,999,999,999. Before feature level 2, a number above 0 is rejected with BAD_ARGUMENTS;
-     * a member of an earlier version creates the znode without the numbers, and the call then fails with a message that
-     * explains this.
+     * Each number is 0 to 999,999,999,999,999. Before feature level 2, a number above 0 is rejected with BAD_ARGUMENTS.
      *
      * @param version the initial version of the znode
      * @param sequence the sequence number of its first child. Not allowed for ephemeral znodes. A container with a

@@ -42,52 +42,38 @@ public interface GroveAdmin extends AutoCloseable {
      * Returns the clients, paths and operations that cause the responding member's load. To query a specific member,
      * configure only that member. Needs ADMIN on {@code /zookeeper}. Errors: NO_AUTH.
      */
-    default CompletableFuture<MemberLoad> load() {
-        throw new UnsupportedOperationException("load");
-    }
+    CompletableFuture<MemberLoad> load();
 
     /**
      * Like {@link #load()}, for one tenant; an empty name selects everything that the caller may see. The tenant's
      * owners may also call this method. Errors: NO_AUTH, and NO_NODE for an unknown tenant.
      */
-    default CompletableFuture<MemberLoad> load(String tenant) {
-        throw new UnsupportedOperationException("load");
-    }
+    CompletableFuture<MemberLoad> load(String tenant);
 
     /**
      * Returns a page of the responding member's audit log: the changes, rejections, logins and administrative requests
      * that this member received. To query a specific member, configure only that member. Needs ADMIN on
-     * {@code /zookeeper}. Errors: NO_AUTH, BAD_ARGUMENTS, OVERLOADED; UNIMPLEMENTED from members of earlier versions.
+     * {@code /zookeeper}. Errors: NO_AUTH, BAD_ARGUMENTS, OVERLOADED.
      */
-    default CompletableFuture<AuditPage> auditRecords(AuditOptions options) {
-        throw new UnsupportedOperationException("auditRecords");
-    }
+    CompletableFuture<AuditPage> auditRecords(AuditOptions options);
 
     /**
      * Returns the policy, including every change acknowledged before the call. Needs {@link Duty#OBSERVE}; without it,
-     * a tenant's owner gets only the owned tenants and their roles. Errors: NO_AUTH; UNIMPLEMENTED from members of
-     * earlier versions.
+     * a tenant's owner gets only the owned tenants and their roles. Errors: NO_AUTH.
      */
-    default CompletableFuture<AccessPolicy> policy() {
-        throw new UnsupportedOperationException("policy");
-    }
+    CompletableFuture<AccessPolicy> policy();
 
     /**
-     * Returns the names of the token issuers that the responding member trusts; empty for a member of an earlier
-     * version, which does not report them. Permissions and errors are the same as for {@link #policy}.
+     * Returns the names of the token issuers that the responding member trusts, if it reports them. Permissions and
+     * errors are the same as for {@link #policy}.
      */
-    default CompletableFuture<Optional<List<String>>> tokenIssuers() {
-        throw new UnsupportedOperationException("tokenIssuers");
-    }
+    CompletableFuture<Optional<List<String>>> tokenIssuers();
 
     /**
      * Returns the tenants and their usage, sorted by name. A caller with {@link Duty#OBSERVE} gets all tenants, and an
-     * owner gets only the owned tenants. To query a specific member, configure only that member. Errors: NO_AUTH;
-     * UNIMPLEMENTED from members of earlier versions.
+     * owner gets only the owned tenants. To query a specific member, configure only that member. Errors: NO_AUTH.
      */
-    default CompletableFuture<List<TenantUsage>> tenants() {
-        throw new UnsupportedOperationException("tenants");
-    }
+    CompletableFuture<List<TenantUsage>> tenants();
 
     /** Changes the policy, regardless of its version; see {@link #changePolicy(List, OptionalLong)}. */
     default CompletableFuture<Long> changePolicy(List<AccessEdit> edits) {
@@ -105,19 +91,14 @@ public interface GroveAdmin extends AutoCloseable {
      * @param expectedVersion when present, the version that the policy must have
      * @return the new version of the policy
      */
-    default CompletableFuture<Long> changePolicy(List<AccessEdit> edits, OptionalLong expectedVersion) {
-        throw new UnsupportedOperationException("changePolicy");
-    }
+    CompletableFuture<Long> changePolicy(List<AccessEdit> edits, OptionalLong expectedVersion);
 
     /**
      * Replaces a znode's ACL, regardless of what its current ACL and the grants allow. The caller must be an
      * administrator, and unauthenticated clients must not be administrators of the ensemble. The path is absolute, even
-     * for a client with a root. Errors: those of {@link GroveClient#setAcl}; OUTCOME_UNKNOWN; UNIMPLEMENTED from
-     * members of earlier versions.
+     * for a client with a root. Errors: those of {@link GroveClient#setAcl}; OUTCOME_UNKNOWN.
      */
-    default CompletableFuture<OperationResult.Updated> resetAcl(String path, Acl acl, AclOptions options) {
-        throw new UnsupportedOperationException("resetAcl");
-    }
+    CompletableFuture<OperationResult.Updated> resetAcl(String path, Acl acl, AclOptions options);
 
     /**
      * Returns whether a client may read, set, create or delete the znode at a path, or set its ACL. Errors:
@@ -126,15 +107,10 @@ public interface GroveAdmin extends AutoCloseable {
      * @param identities the identities of the client to check, which requires the caller to have {@link Duty#OBSERVE};
      *     empty to check the caller
      */
-    default CompletableFuture<AccessDecision> checkPermission(
-            Permission permission, String path, List<Identity> identities) {
-        throw new UnsupportedOperationException("checkPermission");
-    }
+    CompletableFuture<AccessDecision> checkPermission(Permission permission, String path, List<Identity> identities);
 
     /** Returns whether a client has a duty; identities and errors are the same as for {@link #checkPermission}. */
-    default CompletableFuture<AccessDecision> checkDuty(Duty duty, List<Identity> identities) {
-        throw new UnsupportedOperationException("checkDuty");
-    }
+    CompletableFuture<AccessDecision> checkDuty(Duty duty, List<Identity> identities);
 
     /** Returns the identities of the caller. */
     CompletableFuture<List<Identity>> whoAmI();

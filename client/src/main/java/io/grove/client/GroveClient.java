@@ -76,15 +76,8 @@ public interface GroveClient extends GroveReader {
      * Atomically adds to the number that a znode stores as decimal text; a znode without data is treated as 0. Needs
      * READ and WRITE. Errors: UNIMPLEMENTED before feature level 2, NO_NODE, NO_AUTH, BAD_ARGUMENTS when the data is
      * not a number or the sum is out of the range of {@code long}, QUOTA_EXCEEDED.
-     *
-     * <p>A class that wraps a client should override this; by default it fails with UNIMPLEMENTED.
      */
-    default CompletableFuture<OperationResult.Added> add(String path, long delta) {
-        return CompletableFuture.failedFuture(new GroveException(
-                GroveException.Reason.UNIMPLEMENTED,
-                getClass().getName() + " does not implement add",
-                GroveException.Facts.ofPath(path)));
-    }
+    CompletableFuture<OperationResult.Added> add(String path, long delta);
 
     /**
      * Sets a znode's ACL. Needs ADMIN. Changes only {@code aversion} and causes no event. Errors: BAD_ARGUMENTS,

@@ -25,17 +25,4 @@ public record MemberDescription(
         boolean isLeader,
         OptionalLong lag,
         Optional<Boolean> isReachable,
-        String zone) {
-    /** A member without a zone. */
-    public MemberDescription(
-            String id,
-            String clientAddress,
-            String peerAddress,
-            String raftAddress,
-            boolean isVoter,
-            boolean isLeader,
-            OptionalLong lag,
-            Optional<Boolean> isReachable) {
-        this(id, clientAddress, peerAddress, raftAddress, isVoter, isLeader, lag, isReachable, "");
-    }
-}
+        String zone) {}

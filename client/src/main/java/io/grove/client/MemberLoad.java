@@ -43,10 +43,5 @@ public record MemberLoad(
             String clientName,
             long writes,
             String address,
-            String user) {
-        /** A load entry without a write count, address or user. */
-        public Share(String name, long requests, long bytes, long excess, String clientName) {
-            this(name, requests, bytes, excess, clientName, -1, "", "");
-        }
-    }
+            String user) {}
 }

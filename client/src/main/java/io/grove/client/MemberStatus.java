@@ -23,12 +23,12 @@ import java.util.Set;
  * @param state its copy of the replicated state
  * @param usage the resources that its process uses
  * @param notReady why clients should not be sent to the member now; empty if it is ready
- * @param openPorts its ports that need no authentication; empty from old versions
+ * @param openPorts its ports that need no authentication
  * @param health the health problems that the member has detected
- * @param ensemble the random ID of its ensemble; empty while the member does not know it, and from old versions
- * @param commit the commit from which its software was built, or {@code unknown}; empty from old versions
+ * @param ensemble the random ID of its ensemble; empty while the member does not know it
+ * @param commit the commit from which its software was built, or {@code unknown}
  * @param history how far back its history reaches; empty if the member does not report it
- * @param capacities the resources for which it reserves headroom for a failover; empty from old versions
+ * @param capacities the resources for which it reserves headroom for a failover
  */
 public record MemberStatus(
         String cluster,
@@ -49,114 +49,6 @@ public record MemberStatus(
     public MemberStatus {
         openPorts = List.copyOf(openPorts);
         capacities = List.copyOf(capacities);
-    }
-
-    /** A status without the usage and limits of resources ({@code capacities}). */
-    public MemberStatus(
-            String cluster,
-            String group,
-            String id,
-            String version,
-            Raft raft,
-            State state,
-            Usage usage,
-            String notReady,
-            List<OpenPort> openPorts,
-            Health health,
-            String ensemble,
-            String commit,
-            Optional<History> history) {
-        this(
-                cluster, group, id, version, raft, state, usage, notReady, openPorts, health, ensemble, commit, history,
-                List.of());
-    }
-
-    /** A status without the build's source commit. */
-    public MemberStatus(
-            String cluster,
-            String group,
-            String id,
-            String version,
-            Raft raft,
-            State state,
-            Usage usage,
-            String notReady,
-            List<OpenPort> openPorts,
-            Health health,
-            String ensemble) {
-        this(cluster, group, id, version, raft, state, usage, notReady, openPorts, health, ensemble, "");
-    }
-
-    /** A status without history. */
-    public MemberStatus(
-            String cluster,
-            String group,
-            String id,
-            String version,
-            Raft raft,
-            State state,
-            Usage usage,
-            String notReady,
-            List<OpenPort> openPorts,
-            Health health,
-            String ensemble,
-            String commit) {
-        this(
-                cluster,
-                group,
-                id,
-                version,
-                raft,
-                state,
-                usage,
-                notReady,
-                openPorts,
-                health,
-                ensemble,
-                commit,
-                Optional.empty());
-    }
-
-    /** A status without the ensemble ID. */
-    public MemberStatus(
-            String cluster,
-            String group,
-            String id,
-            String version,
-            Raft raft,
-            State state,
-            Usage usage,
-            String notReady,
-            List<OpenPort> openPorts,
-            Health health) {
-        this(cluster, group, id, version, raft, state, usage, notReady, openPorts, health, "");
-    }
-
-    /** A status without health information. */
-    public MemberStatus(
-            String cluster,
-            String group,
-            String id,
-            String version,
-            Raft raft,
-            State state,
-            Usage usage,
-            String notReady,
-            List<OpenPort> openPorts) {
-        this(cluster, group, id, version, raft, state, usage, notReady, openPorts, Health.UNKNOWN);
-    }
-
-    /** A status without open ports. */
-    public MemberStatus(
-            String cluster,
-            String group,
-            String id,
-            String version,
-            Raft raft,
-            State state,
-            Usage usage,
-            String notReady) {
-        this(cluster, group, id, version, raft, state, usage, notReady, List.of());
     }
 
     /**
@@ -206,8 +98,8 @@ public record MemberStatus(
      * @param watches number of watches at this member
      * @param featureLevel feature level of the ensemble
      * @param knownFeatureLevel the highest feature level that the member supports
-     * @param bytes memory that the state needs, computed from the state's content; 0 from members of old versions
-     * @param bytesMax the smallest {@code state.bytes.max} of any member; 0 from members of old versions
+     * @param bytes memory that the state needs, computed from the state's content
+     * @param bytesMax the smallest {@code state.bytes.max} of any member
      */
     public record State(
             long zxid,
@@ -219,20 +111,7 @@ public record MemberStatus(
             int featureLevel,
             int knownFeatureLevel,
             long bytes,
-            long bytesMax) {
-        /** A state without size information. */
-        public State(
-                long zxid,
-                String digest,
-                long znodes,
-                long sessions,
-                long connections,
-                long watches,
-                int featureLevel,
-                int knownFeatureLevel) {
-            this(zxid, digest, znodes, sessions, connections, watches, featureLevel, knownFeatureLevel, 0, 0);
-        }
-    }
+            long bytesMax) {}
 
     /**
      * The resource usage of the member's process.
@@ -244,7 +123,7 @@ public record MemberStatus(
     /**
      * The health problems that a member has detected.
      *
-     * @param period the time over which the events are counted: at most 15 minutes; zero from members of old versions
+     * @param period the time over which the events are counted: at most 15 minutes
      * @param events the events in that period
      * @param diskStalled how long a write to the data directory has been pending, if it is considered stalled
      * @param diskFreeBytes the free space in the data directory; empty if unknown
@@ -259,17 +138,7 @@ public record MemberStatus(
             OptionalLong diskFreeBytes,
             Optional<Duration> certificateRemaining,
             long sessionsMax,
-            Optional<Backups> backups) {
-        /** No health information, as from members of old versions. */
-        public static final Health UNKNOWN = new Health(
-                Duration.ZERO,
-                new Events(0, 0, 0, 0, Map.of()),
-                Duration.ZERO,
-                OptionalLong.empty(),
-                Optional.empty(),
-                0,
-                Optional.empty());
-    }
+            Optional<Backups> backups) {}
 
     /**
      * Scheduled backups.

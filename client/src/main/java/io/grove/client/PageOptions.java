@@ -16,14 +16,9 @@ public record PageOptions(int pageSize, String pageToken, ListOptions list, Read
         }
     }
 
-    /** A page with the names of children. */
-    public PageOptions(int pageSize, String pageToken, ReadOptions read) {
-        this(pageSize, pageToken, ListOptions.names(), read);
-    }
-
     /** The first page, with SESSION consistency. */
     public static PageOptions first(int pageSize) {
-        return new PageOptions(pageSize, "", ReadOptions.session());
+        return new PageOptions(pageSize, "", ListOptions.names(), ReadOptions.session());
     }
 
     /** Returns a copy that selects the next page, given {@link Children#nextPageToken()}. */

@@ -29,30 +29,6 @@ public record SessionDescription(
         String tenant,
         String address,
         String user) {
-    /** A session without address and user. */
-    public SessionDescription(
-            long id,
-            String clientName,
-            Map<String, String> labels,
-            Duration timeout,
-            long ephemerals,
-            long attachEpoch,
-            boolean isConnectedHere,
-            String tenant) {
-        this(id, clientName, labels, timeout, ephemerals, attachEpoch, isConnectedHere, tenant, "", "");
-    }
-
-    /** A session without a tenant. */
-    public SessionDescription(
-            long id,
-            String clientName,
-            Map<String, String> labels,
-            Duration timeout,
-            long ephemerals,
-            long attachEpoch,
-            boolean isConnectedHere) {
-        this(id, clientName, labels, timeout, ephemerals, attachEpoch, isConnectedHere, "");
-    }
 
     /** Copies the map. */
     public SessionDescription {

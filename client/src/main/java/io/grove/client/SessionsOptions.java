@@ -9,10 +9,6 @@ package io.grove.client;
  * @param tenant only the sessions of this tenant; empty for all that the caller may see
  */
 public record SessionsOptions(int pageSize, String pageToken, ReadOptions read, String tenant) {
-    /** Selects all sessions that the caller may see. */
-    public SessionsOptions(int pageSize, String pageToken, ReadOptions read) {
-        this(pageSize, pageToken, read, "");
-    }
 
     /** Returns a copy that selects only this tenant's sessions. */
     public SessionsOptions ofTenant(String name) {
@@ -21,7 +17,7 @@ public record SessionsOptions(int pageSize, String pageToken, ReadOptions read, 
 
     /** The first page, with LINEARIZABLE consistency. */
     public static SessionsOptions first() {
-        return new SessionsOptions(0, "", ReadOptions.linearizable());
+        return new SessionsOptions(0, "", ReadOptions.linearizable(), "");
     }
 
     /** Returns a copy that selects the next page, given {@link Page#nextPageToken()}. */

@@ -13,10 +13,6 @@ import org.jspecify.annotations.Nullable;
  *     delivered so late that the member no longer keeps that state
  */
 public record WatchEvent(Type type, String path, long zxid, Optional<Node> node) {
-    /** An event without the znode's state. */
-    public WatchEvent(Type type, String path, long zxid) {
-        this(type, path, zxid, Optional.empty());
-    }
 
     /**
      * A znode after the write that caused an event.

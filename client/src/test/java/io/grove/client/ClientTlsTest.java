@@ -186,8 +186,8 @@ class ClientTlsTest {
         assertUnusable(showing("nonsense"), "nonsense.");
         assertUnusable(trusting("missing"), "missing.crt");
         assertThatIllegalArgumentException()
-                .isThrownBy(
-                        () -> new ClientTls(certificates.certificate("ca"), certificates.certificate("client"), null));
+                .isThrownBy(() -> new ClientTls(
+                        certificates.certificate("ca"), certificates.certificate("client"), null, null, null));
     }
 
     private void assertUnusable(ClientTls tls, String file) {

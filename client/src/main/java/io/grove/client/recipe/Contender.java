@@ -17,24 +17,9 @@ import java.util.List;
  * @param fencingToken its fencing token
  * @param session id of its session
  * @param since when it asked for the lock, by the ensemble's clock
- * @param mayHold whether it waits only for znodes whose names earlier Grove releases ignore. If its client is of such a
- *     release, which the znode does not show, it holds the lock too
  */
 public record Contender(
-        String queue,
-        String znode,
-        String name,
-        boolean isHolder,
-        long fencingToken,
-        long session,
-        Instant since,
-        boolean mayHold) {
-
-    /** Creates a contender for which {@code mayHold} is false. */
-    public Contender(
-            String queue, String znode, String name, boolean isHolder, long fencingToken, long session, Instant since) {
-        this(queue, znode, name, isHolder, fencingToken, session, since, false);
-    }
+        String queue, String znode, String name, boolean isHolder, long fencingToken, long session, Instant since) {
 
     /**
      * The contenders among znodes of a scan, ordered by queue and then by queue position. Znodes of other kinds are
@@ -59,7 +44,6 @@ public record Contender(
                 contender.standing() == LockQueues.Standing.HOLDS,
                 znode.stat().czxid(),
                 znode.stat().ephemeralOwner(),
-                Instant.ofEpochMilli(znode.stat().ctimeMs()),
-                contender.standing() == LockQueues.Standing.MAY_HOLD);
+                Instant.ofEpochMilli(znode.stat().ctimeMs()));
     }
 }

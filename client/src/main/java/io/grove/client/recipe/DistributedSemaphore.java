@@ -8,8 +8,8 @@ import io.grove.client.GroveClient;
  * use the same number: an acquisition behind a contender with another number fails with BAD_ARGUMENTS. A semaphore with
  * one permit is a {@link DistributedLock}. Thread-safe.
  *
- * <p>A release notifies one waiter. After a reconnect, and at members of earlier versions, it notifies all waiters, and
- * each then reads as many names as there are permits.
+ * <p>A release notifies one waiter. After a reconnect, it notifies all waiters, and each then reads as many names as
+ * there are permits.
  */
 public final class DistributedSemaphore {
     private static final int PERMITS_MAX = 1_000;

@@ -2,10 +2,10 @@ package io.grove.client.recipe;
 
 /**
  * How a lock or election names the znodes of its contenders. This library waits for contenders of every naming, but
- * Curator and kazoo see only their own names, and so do Grove's clients of earlier releases.
+ * Curator and kazoo see only their own names.
  */
 public enum Naming {
-    /** Grove's own names, which its clients of every release respect. */
+    /** Grove's own names. */
     GROVE,
     /**
      * Names that Curator respects: for a lock {@code InterProcessMutex} and {@code LeaderSelector}, for a read-write

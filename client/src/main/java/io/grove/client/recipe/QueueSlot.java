@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
  * One contender's slot in a queue of ephemeral sequential znodes. To hold a lock or to lead means to be first in such a
  * queue. The server notifies the slot when it becomes first ({@link TurnWatch}), so waiting needs no reads.
  *
- * <p>There is no notification after a reconnect, in a queue that mixes kinds of contenders, or from members of earlier
- * versions. The slot then reads the queue, and watches the znode that its {@link Claim} waits for. When that znode is
- * deleted, the slot reads the queue again, because the other contender may have left without having been first.
+ * <p>There is no notification after a reconnect, or in a queue that mixes kinds of contenders. The slot then reads the
+ * queue, and watches the znode that its {@link Claim} waits for. When that znode is deleted, the slot reads the queue
+ * again, because the other contender may have left without having been first.
  *
  * <p>A slot exists as long as its znode does. It ends when the znode is known to be gone or the session has ended,
  * never because a request has failed: the request is retried, or the znode is deleted ({@link Removal}). The slot also

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grove.client.WatchEvent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Watch events that arrive before the thread that sent a read has handled its response. */
 class ChildrenWatchTest {
-    private static final WatchEvent EVENT = new WatchEvent(WatchEvent.Type.CHILDREN_CHANGED, "/group", 1);
+    private static final WatchEvent EVENT =
+            new WatchEvent(WatchEvent.Type.CHILDREN_CHANGED, "/group", 1, Optional.empty());
 
     private final List<String> passed = new ArrayList<>();
     private final List<String> later = new ArrayList<>();

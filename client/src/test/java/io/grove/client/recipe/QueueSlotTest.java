@@ -329,9 +329,9 @@ class QueueSlotTest {
         assertThat(contenders()).hasSize(1);
     }
 
-    /** Older clients create the znode in an existing queue, and read the whole queue. */
+    /** A client without a Grove library creates its znode without a watch on its turn. */
     @Test
-    void contendersOfOlderAndNewerClientsShareOneQueue() throws Exception {
+    void contendersWithAndWithoutALibraryShareOneQueue() throws Exception {
         two.blocking().create("/lock", null, CreateOptions.container());
         String older = two.blocking()
                 .create("/lock/lock-", null, CreateOptions.ephemeralSequential())

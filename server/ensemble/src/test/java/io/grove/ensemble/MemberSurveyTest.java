@@ -7,11 +7,21 @@ import io.grove.client.MemberStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class MemberSurveyTest {
     private static final List<String> IDS = List.of("m1", "m2");
+    private static final MemberStatus.Health HEALTH = new MemberStatus.Health(
+            Duration.ZERO,
+            new MemberStatus.Events(0, 0, 0, 0, Map.of()),
+            Duration.ZERO,
+            OptionalLong.empty(),
+            Optional.empty(),
+            0,
+            Optional.empty());
 
     @Test
     void reportsOnlyMembersThatAreNotReady() {
@@ -37,8 +47,14 @@ class MemberSurveyTest {
                 id,
                 "",
                 new MemberStatus.Raft(MemberRole.FOLLOWER, leader, 1, 0, 0, Map.of(), Set.copyOf(IDS)),
-                new MemberStatus.State(0, "", 0, 0, 0, 0, 1, 1),
+                new MemberStatus.State(0, "", 0, 0, 0, 0, 1, 1, 0, 0),
                 new MemberStatus.Usage(Duration.ZERO, Duration.ZERO),
-                notReady);
+                notReady,
+                List.of(),
+                HEALTH,
+                "",
+                "",
+                Optional.empty(),
+                List.of());
     }
 }

@@ -50,7 +50,7 @@ public final class LocksCommand extends ReaderCommand {
                             .put("since", contender.since().toString())
                             .put("name", contender.name())
                             .put("znode", contender.znode())
-                            .put("may_hold", contender.mayHold()),
+                            .put("may_hold", false),
                     contender.znode(),
                     contender.queue(),
                     state,
@@ -60,11 +60,6 @@ public final class LocksCommand extends ReaderCommand {
                     contender.name().isEmpty() ? "-" : shortened(contender.name()));
         }
         listing.end();
-        contenders.stream()
-                .filter(Contender::mayHold)
-                .forEach(contender -> output().remark(contender.znode()
-                        + " waits for a znode with another naming scheme; if its client uses an earlier Grove release,"
-                        + " it holds the lock, too"));
     }
 
     /** Truncates a contender's name, because other applications may store any data in the znode. */

@@ -30,7 +30,7 @@ public final class Terminals {
         return Processes.succeeds(new ProcessBuilder("test", "-t", descriptor).inheritIO());
     }
 
-    /** Whether both input and output are a terminal. Java 22 to 24 need the launcher's {@code -Djdk.console}. */
+    /** Whether both input and output are a terminal. */
     @SuppressWarnings("SystemConsoleNull")
     private static boolean hasConsole() {
         return System.console() != null;

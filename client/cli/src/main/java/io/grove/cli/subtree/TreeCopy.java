@@ -146,7 +146,7 @@ public final class TreeCopy {
     static CreateOptions options(ScannedZnode znode, Acl acl) {
         long ttlMs = znode.stat().ttlMs();
         Optional<Duration> ttl = ttlMs == 0 ? Optional.empty() : Optional.of(Duration.ofMillis(ttlMs));
-        return new CreateOptions(mode(znode), Optional.of(acl), ttl, IfExists.FAIL, CreateParents.NO)
+        return new CreateOptions(mode(znode), Optional.of(acl), ttl, IfExists.FAIL, CreateParents.NO, null, 0, 0)
                 .continuing(hasTooHighVersion(znode) ? 0 : znode.stat().version(), 0);
     }
 

@@ -92,7 +92,10 @@ public final class CreateCommand extends ClientCommand {
                 Optional.ofNullable(acl),
                 Optional.ofNullable(ttl),
                 ifExists,
-                withParents ? CreateParents.PERSISTENT : CreateParents.NO));
+                withParents ? CreateParents.PERSISTENT : CreateParents.NO,
+                null,
+                0,
+                0));
     }
 
     private CreateMode mode() {

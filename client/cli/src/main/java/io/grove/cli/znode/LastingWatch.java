@@ -129,7 +129,8 @@ final class LastingWatch implements AutoCloseable {
             }
             if (newest.join() < last.zxid()) {
                 // The ensemble is behind the last event: it has lost its data, or has an older state from a backup.
-                listener.changed(new WatchEvent(WatchEvent.Type.RESYNC, target.path(), newest.join()));
+                listener.changed(
+                        new WatchEvent(WatchEvent.Type.RESYNC, target.path(), newest.join(), Optional.empty()));
                 last = new Position(newest.join(), 0);
                 part = new Part(last);
             }

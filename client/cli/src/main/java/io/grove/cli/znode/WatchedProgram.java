@@ -124,7 +124,7 @@ final class WatchedProgram {
             if (from.zxid() > now) {
                 // The saved zxid is ahead of the ensemble: the resume file is empty, belongs to another ensemble, or is
                 // ahead of a restored backup.
-                runner.changed(new WatchEvent(WatchEvent.Type.RESYNC, path, now));
+                runner.changed(new WatchEvent(WatchEvent.Type.RESYNC, path, now, Optional.empty()));
             }
             if (!runner.done().isDone()) {
                 watch.begin();

@@ -21,7 +21,8 @@ class AuditSurveyTest {
                 operation,
                 List.of("/a\nb", "/c"),
                 "OK",
-                "");
+                "",
+                List.of());
     }
 
     @Test

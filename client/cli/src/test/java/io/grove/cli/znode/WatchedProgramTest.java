@@ -150,10 +150,10 @@ class WatchedProgramTest {
                 resume,
                 new Position(5, 1));
 
-        runner.changed(new WatchEvent(WatchEvent.Type.RESYNC, "/a", 5));
-        runner.changed(new WatchEvent(WatchEvent.Type.DATA_CHANGED, "/a", 6));
-        runner.changed(new WatchEvent(WatchEvent.Type.DATA_CHANGED, "/gone", 7));
-        runner.changed(new WatchEvent(WatchEvent.Type.DELETED, "/gone", 8));
+        runner.changed(new WatchEvent(WatchEvent.Type.RESYNC, "/a", 5, Optional.empty()));
+        runner.changed(new WatchEvent(WatchEvent.Type.DATA_CHANGED, "/a", 6, Optional.empty()));
+        runner.changed(new WatchEvent(WatchEvent.Type.DATA_CHANGED, "/gone", 7, Optional.empty()));
+        runner.changed(new WatchEvent(WatchEvent.Type.DELETED, "/gone", 8, Optional.empty()));
         runner.changed(event(9, "kept"));
         awaitPosition(new Position(9, 1));
 
@@ -211,7 +211,7 @@ class WatchedProgramTest {
                         resume.path() + " is not advanced past this event, so the next start repeats it");
         assertPositionStays(Optional.of(new Position(5, 1)));
 
-        runner.changed(new WatchEvent(WatchEvent.Type.RESYNC, "/a", 9));
+        runner.changed(new WatchEvent(WatchEvent.Type.RESYNC, "/a", 9, Optional.empty()));
         awaitPosition(new Position(9, 0));
     }
 

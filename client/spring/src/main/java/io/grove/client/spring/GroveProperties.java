@@ -82,33 +82,6 @@ public record GroveProperties(
         this(String.join(",", servers), sessionTimeout, root, learnMembers, tls, tokenFile, zone);
     }
 
-    /** Settings without a zone. */
-    public GroveProperties(
-            String servers,
-            Duration sessionTimeout,
-            String root,
-            boolean learnMembers,
-            @Nullable Tls tls,
-            @Nullable String tokenFile) {
-        this(servers, sessionTimeout, root, learnMembers, tls, tokenFile, null);
-    }
-
-    /** Settings without a token. */
-    public GroveProperties(
-            String servers, Duration sessionTimeout, String root, boolean learnMembers, @Nullable Tls tls) {
-        this(servers, sessionTimeout, root, learnMembers, tls, null);
-    }
-
-    /** Settings without TLS. */
-    public GroveProperties(String servers, Duration sessionTimeout, String root, boolean learnMembers) {
-        this(servers, sessionTimeout, root, learnMembers, null);
-    }
-
-    /** Settings with member discovery enabled. */
-    public GroveProperties(String servers, Duration sessionTimeout, String root) {
-        this(servers, sessionTimeout, root, true);
-    }
-
     /** Throws {@link SetupException} for an invalid setting. */
     ClientConfig clientConfig() {
         ClientConfig addressed = SetupException.check("grove.servers", () -> ClientConfig.of(servers));

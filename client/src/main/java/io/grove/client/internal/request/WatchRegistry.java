@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
@@ -160,7 +161,7 @@ public final class WatchRegistry {
     }
 
     private static Runnable call(Entry entry, WatchEvent.Type type, Response response) {
-        WatchEvent event = new WatchEvent(type, response.getCreate().getPath(), response.getZxid());
+        WatchEvent event = new WatchEvent(type, response.getCreate().getPath(), response.getZxid(), Optional.empty());
         return () -> call(entry, event);
     }
 
@@ -269,7 +270,7 @@ public final class WatchRegistry {
         for (Entry entry : entries.values()) {
             if (entry.isTurnWatch && entry.isRegistered) {
                 drop(entry);
-                WatchEvent event = new WatchEvent(WatchEvent.Type.RESYNC, entry.path, completeZxid);
+                WatchEvent event = new WatchEvent(WatchEvent.Type.RESYNC, entry.path, completeZxid, Optional.empty());
                 calls.add(() -> call(entry, event));
             }
         }

@@ -8,6 +8,7 @@ import io.grove.client.WatchOptions;
 import io.grove.client.internal.request.PendingRequest.Lifetime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Which events are redelivered to a watch. The client simulation verifies that a watch misses no events. */
@@ -30,6 +31,7 @@ class WatchRegistryTest {
     }
 
     private void take(WatchEvent.Type type, long zxid) {
-        registry.take(new WatchEvent(type, "/a", zxid), List.of(watch.id)).forEach(Runnable::run);
+        registry.take(new WatchEvent(type, "/a", zxid, Optional.empty()), List.of(watch.id))
+                .forEach(Runnable::run);
     }
 }

@@ -34,6 +34,11 @@ abstract class UnrecordedClient implements GroveClient {
     }
 
     @Override
+    public final CompletableFuture<OperationResult.Added> add(String path, long delta) {
+        throw rejection();
+    }
+
+    @Override
     public final CompletableFuture<OperationResult.Updated> setAcl(String path, Acl acl, AclOptions options) {
         throw rejection();
     }

@@ -2,26 +2,22 @@ package io.grove.deploy.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grove.Grove;
 import io.grove.client.ClientConfig;
 import io.grove.client.GroveClient;
-import io.grove.client.GroveException;
 import io.grove.client.Operation;
 import io.grove.client.OperationResult;
 import io.grove.client.recipe.DistributedCounter;
 import io.grove.server.testing.TestEnsemble;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Atomic addition to numbers in znodes, at both feature levels. */
+/** Atomic addition to numbers in znodes. */
 @Tag("ensemble")
 @Timeout(120)
 class AdditionsTest {
@@ -49,31 +45,13 @@ class AdditionsTest {
                                 added -> assertThat(added.value()).isEqualTo(42));
             }
 
-            // Earlier versions of DistributedCounter accepted Arabic-Indic digits and long padding, so it must still
-            // accept them.
+            // DistributedCounter also accepts Arabic-Indic digits and long padding, which the ensemble rejects.
             for (String saved : List.of("\u0664\u0661", " ".repeat(100) + "41")) {
                 client.blocking().set("/n", saved.getBytes(UTF_8));
                 assertThat(commands.run("add", "/n").err())
                         .contains("BAD_ARGUMENTS", "is not a 64-bit decimal integer");
                 assertThat(new DistributedCounter(client, "/n").add(1).get()).isEqualTo(42);
             }
-        }
-    }
-
-    @Test
-    void counterFallsBackToReadAndSetBelowFeatureLevelTwo() throws Exception {
-        try (FirstLevelMember member = FirstLevelMember.start(directory);
-                GroveClient client = Grove.connect(ClientConfig.of(member.address()))) {
-            DistributedCounter counter = new DistributedCounter(client, "/stock/apples");
-            List<CompletableFuture<Long>> sums =
-                    IntStream.range(0, 5).mapToObj(i -> counter.add(1)).toList();
-
-            assertThat(sums.stream().map(CompletableFuture::join)).containsExactlyInAnyOrder(1L, 2L, 3L, 4L, 5L);
-            assertThatThrownBy(() -> client.blocking().commit(List.of(Operation.add("/stock/apples", 1))))
-                    .isInstanceOfSatisfying(
-                            GroveException.class,
-                            rejection -> assertThat(rejection.reason()).isEqualTo(GroveException.Reason.UNIMPLEMENTED))
-                    .hasMessageContaining("grove upgrade finish");
         }
     }
 }
