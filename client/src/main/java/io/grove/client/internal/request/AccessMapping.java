@@ -41,44 +41,37 @@ public final class AccessMapping {
     }
 
     private static void fill(io.grove.api.v1.AccessEdit.Builder message, AccessEdit edit) {
-        if (edit instanceof AccessEdit.AddUser add) {
-            message.setAddUser(add.user());
-        } else if (edit instanceof AccessEdit.RemoveUser remove) {
-            message.setRemoveUser(remove.user());
-        } else if (edit instanceof AccessEdit.AddSecret add) {
-            message.getAddSecretBuilder().setUser(add.user()).setSha256(ByteString.fromHex(add.sha256()));
-        } else if (edit instanceof AccessEdit.RemoveSecret remove) {
-            message.getRemoveSecretBuilder().setUser(remove.user()).setId(remove.id());
-        } else if (edit instanceof AccessEdit.SetMode set) {
-            message.getSetModeBuilder().setPath(set.path()).setMode(mode(set.mode()));
-        } else if (edit instanceof AccessEdit.SetTenant set) {
-            message.setSetTenant(tenant(set.tenant()));
-        } else if (edit instanceof AccessEdit.RemoveTenant remove) {
-            message.setRemoveTenant(remove.name());
-        } else {
-            fillForRole(message, edit);
+        switch (edit) {
+            case AccessEdit.AddUser add -> message.setAddUser(add.user());
+            case AccessEdit.RemoveUser remove -> message.setRemoveUser(remove.user());
+            case AccessEdit.AddSecret add ->
+                message.getAddSecretBuilder().setUser(add.user()).setSha256(ByteString.fromHex(add.sha256()));
+            case AccessEdit.RemoveSecret remove ->
+                message.getRemoveSecretBuilder().setUser(remove.user()).setId(remove.id());
+            case AccessEdit.SetMode set ->
+                message.getSetModeBuilder().setPath(set.path()).setMode(mode(set.mode()));
+            case AccessEdit.SetTenant set -> message.setSetTenant(tenant(set.tenant()));
+            case AccessEdit.RemoveTenant remove -> message.setRemoveTenant(remove.name());
+            case AccessEdit.AddRole add -> message.setAddRole(add.role());
+            case AccessEdit.RemoveRole remove -> message.setRemoveRole(remove.role());
+            case AccessEdit.SetGrant set ->
+                message.getSetGrantBuilder().setRole(set.role()).setGrant(grant(set));
+            case AccessEdit.Bind bind ->
+                message.getBindBuilder().setRole(bind.role()).setMember(RequestMapping.identity(bind.member()));
+            case AccessEdit.Unbind unbind ->
+                message.getUnbindBuilder().setRole(unbind.role()).setMember(RequestMapping.identity(unbind.member()));
+            case AccessEdit.SetDuties set ->
+                message.getSetDutiesBuilder()
+                        .setRole(set.role())
+                        .addAllDuties(
+                                set.duties().stream().map(AccessMapping::duty).toList());
         }
     }
 
-    private static void fillForRole(io.grove.api.v1.AccessEdit.Builder message, AccessEdit edit) {
-        if (edit instanceof AccessEdit.AddRole add) {
-            message.setAddRole(add.role());
-        } else if (edit instanceof AccessEdit.RemoveRole remove) {
-            message.setRemoveRole(remove.role());
-        } else if (edit instanceof AccessEdit.SetGrant set) {
-            Grant.Builder grant = Grant.newBuilder().setPath(set.path());
-            set.permissions().forEach(permission -> grant.addPermissions(EnumMapping.permission(permission)));
-            message.getSetGrantBuilder().setRole(set.role()).setGrant(grant);
-        } else if (edit instanceof AccessEdit.Bind bind) {
-            message.getBindBuilder().setRole(bind.role()).setMember(RequestMapping.identity(bind.member()));
-        } else if (edit instanceof AccessEdit.Unbind unbind) {
-            message.getUnbindBuilder().setRole(unbind.role()).setMember(RequestMapping.identity(unbind.member()));
-        } else {
-            AccessEdit.SetDuties set = (AccessEdit.SetDuties) edit;
-            message.getSetDutiesBuilder()
-                    .setRole(set.role())
-                    .addAllDuties(set.duties().stream().map(AccessMapping::duty).toList());
-        }
+    private static Grant grant(AccessEdit.SetGrant set) {
+        Grant.Builder grant = Grant.newBuilder().setPath(set.path());
+        set.permissions().forEach(permission -> grant.addPermissions(EnumMapping.permission(permission)));
+        return grant.build();
     }
 
     public static CheckAccessRequest request(Permission permission, String path, List<Identity> identities) {

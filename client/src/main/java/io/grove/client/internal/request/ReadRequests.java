@@ -142,16 +142,12 @@ public final class ReadRequests {
     /** One read of a batch; a commit uses the same request. */
     static BatchReadOperation operation(Read read) {
         BatchReadOperation.Builder operation = BatchReadOperation.newBuilder();
-        if (read instanceof Read.Exists exists) {
-            operation.setExists(exists(exists.path()));
-        } else if (read instanceof Read.Get get) {
-            operation.setGet(get(get.path()));
-        } else if (read instanceof Read.ListChildren list) {
-            operation.setListChildren(children(list.path(), list.options()));
-        } else if (read instanceof Read.GetAcl acl) {
-            operation.setGetAcl(acl(acl.path()));
-        } else if (read instanceof Read.Count count) {
-            operation.setCountDescendants(count(count.path()));
+        switch (read) {
+            case Read.Exists(String path) -> operation.setExists(exists(path));
+            case Read.Get(String path) -> operation.setGet(get(path));
+            case Read.ListChildren list -> operation.setListChildren(children(list.path(), list.options()));
+            case Read.GetAcl(String path) -> operation.setGetAcl(acl(path));
+            case Read.Count(String path) -> operation.setCountDescendants(count(path));
         }
         return operation.build();
     }

@@ -185,10 +185,7 @@ public final class RequestMapping {
                 .setAddWatch(addWatchRequest(carryOver.entry()).setFromZxid(carryOver.fromZxid()))
                 .build();
         return new PendingRequest<>(
-                RootMapping.whole(root, request),
-                response -> true,
-                carryOver.entry(),
-                PendingRequest.Lifetime.STREAM);
+                RootMapping.whole(root, request), response -> true, carryOver.entry(), PendingRequest.Lifetime.STREAM);
     }
 
     private static AddWatchRequest.Builder addWatchRequest(WatchRegistry.Entry watch) {
@@ -211,26 +208,24 @@ public final class RequestMapping {
 
     private static CommitOperation commitOperation(Operation operation) {
         CommitOperation.Builder builder = CommitOperation.newBuilder();
-        if (operation instanceof Operation.Check check) {
-            builder.setCheck(checkRequest(check));
-        } else if (operation instanceof Operation.CheckNotExists check) {
-            PathRules.check(check.path());
-            builder.setCheckNotExists(CheckNotExistsRequest.newBuilder().setPath(check.path()));
-        } else if (operation instanceof Operation.Create create) {
-            if (create.options().turn() != null) {
-                throw new IllegalArgumentException("a commit can't set a watch");
+        switch (operation) {
+            case Operation.Check check -> builder.setCheck(checkRequest(check));
+            case Operation.CheckNotExists(String path) -> {
+                PathRules.check(path);
+                builder.setCheckNotExists(CheckNotExistsRequest.newBuilder().setPath(path));
             }
-            builder.setCreate(createRequest(create.path(), create.data(), create.options()));
-        } else if (operation instanceof Operation.Delete delete) {
-            builder.setDelete(deleteRequest(delete.path(), delete.options()));
-        } else if (operation instanceof Operation.DeleteTree delete) {
-            builder.setDeleteTree(deleteTreeRequest(delete.path(), delete.options()));
-        } else if (operation instanceof Operation.Set set) {
-            builder.setSet(setRequest(set.path(), set.data(), set.options()));
-        } else if (operation instanceof Operation.Add add) {
-            builder.setAdd(addRequest(add.path(), add.delta()));
-        } else if (operation instanceof Operation.Reading reading) {
-            addRead(builder, ReadRequests.operation(reading.read()));
+            case Operation.Create create -> {
+                if (create.options().turn() != null) {
+                    throw new IllegalArgumentException("a commit can't set a watch");
+                }
+                builder.setCreate(createRequest(create.path(), create.data(), create.options()));
+            }
+            case Operation.Delete delete -> builder.setDelete(deleteRequest(delete.path(), delete.options()));
+            case Operation.DeleteTree delete ->
+                builder.setDeleteTree(deleteTreeRequest(delete.path(), delete.options()));
+            case Operation.Set set -> builder.setSet(setRequest(set.path(), set.data(), set.options()));
+            case Operation.Add add -> builder.setAdd(addRequest(add.path(), add.delta()));
+            case Operation.Reading reading -> addRead(builder, ReadRequests.operation(reading.read()));
         }
         return builder.build();
     }
