@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class CurrentLeadership {
-    private static final ThreadLocal<@Nullable Leadership> CURRENT = new ThreadLocal<>();
+    private static final ScopedValue<Leadership> CURRENT = ScopedValue.newInstance();
 
     private CurrentLeadership() {}
 
@@ -23,26 +23,12 @@ public final class CurrentLeadership {
      * @throws IllegalStateException if this thread has not passed a leadership check
      */
     public static Leadership get() {
-        Leadership leadership = CURRENT.get();
-        if (leadership == null) {
-            throw new IllegalStateException(
-                    "this thread is not running a @LeaderOnly method that another bean or Spring"
-                            + " has called; calls within one bean are not checked");
-        }
-        return leadership;
+        return CURRENT.orElseThrow(() ->
+                new IllegalStateException("this thread is not running a @LeaderOnly method that another bean or Spring"
+                        + " has called; calls within one bean are not checked"));
     }
 
     static @Nullable Object proceed(MethodInvocation call, Leadership leadership) throws Throwable {
-        Leadership outer = CURRENT.get();
-        CURRENT.set(leadership);
-        try {
-            return call.proceed();
-        } finally {
-            if (outer == null) {
-                CURRENT.remove();
-            } else {
-                CURRENT.set(outer);
-            }
-        }
+        return ScopedValue.where(CURRENT, leadership).call(call::proceed);
     }
 }
