@@ -7,26 +7,23 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Runs tasks of the recipes later, on threads that no other code uses. The application can block the common pool, and
- * also the JDK's timer thread, which runs the callbacks of {@code orTimeout}. Work under a lost lock would then not be
- * interrupted.
+ * also the JDK's timer thread, which runs the callbacks of {@code orTimeout}, and it can occupy all carriers of virtual
+ * threads. Work under a lost lock would then not be interrupted.
  */
 final class Delays {
     private static final long NO_THREAD_MS = 100;
     /** The timer's thread ends after this long without a task, so that it does not outlive the clients. */
     private static final long IDLE_SECONDS = 5;
 
-    private static final AtomicInteger STARTED = new AtomicInteger();
-
     /** Has one thread per running task, and no threads while idle. */
-    private static final Executor THREADS =
-            Executors.newCachedThreadPool(task -> daemon(task, "grove-recipe-" + STARTED.incrementAndGet()));
+    private static final Executor THREADS = Executors.newCachedThreadPool(
+            Thread.ofPlatform().daemon().name("grove-recipe-", 1).factory());
 
-    private static final ScheduledThreadPoolExecutor TIMER =
-            new ScheduledThreadPoolExecutor(1, task -> daemon(task, "grove-recipe-timer"));
+    private static final ScheduledThreadPoolExecutor TIMER = new ScheduledThreadPoolExecutor(
+            1, Thread.ofPlatform().daemon().name("grove-recipe-timer").factory());
 
     static {
         TIMER.setRemoveOnCancelPolicy(true);
@@ -61,11 +58,5 @@ final class Delays {
         } catch (OutOfMemoryError noThread) {
             run(NO_THREAD_MS, task); // The system allows no further thread at the moment.
         }
-    }
-
-    private static Thread daemon(Runnable task, String name) {
-        Thread thread = new Thread(task, name);
-        thread.setDaemon(true);
-        return thread;
     }
 }

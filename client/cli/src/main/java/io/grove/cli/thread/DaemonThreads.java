@@ -5,19 +5,16 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs each task on a new daemon thread. Tasks that block must not use the common pool: since Java 25, it has a single
- * thread on a machine with two processors, and that thread also runs the timers.
+ * Runs each task on a new daemon thread. Tasks that block must not use the common pool: it has a single thread on a
+ * machine with two processors, and that thread also runs the timers. Virtual threads would not do either, because a DNS
+ * lookup blocks its carrier, and some of these tasks stop a program whose lease is ending.
  */
 public final class DaemonThreads {
     private DaemonThreads() {}
 
     /** Returns an executor whose threads have this name. */
     public static Executor named(String name) {
-        return task -> {
-            Thread thread = new Thread(task, name);
-            thread.setDaemon(true);
-            thread.start();
-        };
+        return task -> Thread.ofPlatform().daemon().name(name).start(task);
     }
 
     /** Runs a task after a delay, on a new thread with this name. */

@@ -11,11 +11,8 @@ import java.util.concurrent.TimeUnit;
  * JDK's timer thread and the common pool.
  */
 final class Timers {
-    private static final ScheduledThreadPoolExecutor TIMER = new ScheduledThreadPoolExecutor(1, task -> {
-        Thread thread = new Thread(task, "grove-spring-timer");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private static final ScheduledThreadPoolExecutor TIMER = new ScheduledThreadPoolExecutor(
+            1, Thread.ofPlatform().daemon().name("grove-spring-timer").factory());
 
     static {
         TIMER.setRemoveOnCancelPolicy(true);

@@ -16,6 +16,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * client costs more than most callbacks do. But a callback may block, even on another callback, so the pool grows when
  * callbacks are queued and none completes for a moment. It does not grow while the callbacks are CPU-bound, since more
  * threads would only compete for the processors. Thread-safe.
+ *
+ * <p>These are platform threads, because callbacks report the loss of a session. Virtual threads are not preempted, so
+ * the application, or one CPU-bound callback per processor, could keep that report from running.
  */
 final class CallbackThreads implements Executor {
     private static final long IDLE_SECONDS = 5;

@@ -9,10 +9,9 @@ import io.grpc.netty.shaded.io.netty.channel.epoll.EpollIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.grpc.netty.shaded.io.netty.util.concurrent.FastThreadLocalThread;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -39,8 +38,8 @@ public final class SharedThreads {
     private final DialLimiter dialLimiter = new DialLimiter(32 * PROCESSORS);
 
     /** Runs the applications' token sources, which may block. {@link TokenFetcher} limits the calls of each client. */
-    private final Executor tokens = new ThreadPoolExecutor(
-            0, Integer.MAX_VALUE, 5, TimeUnit.SECONDS, new SynchronousQueue<>(), daemons("grove-token"));
+    private final Executor tokens = Executors.newThreadPerTaskExecutor(
+            Thread.ofVirtual().name("grove-token-", 1).factory());
 
     private @Nullable EventLoopGroup loops;
     private int users;

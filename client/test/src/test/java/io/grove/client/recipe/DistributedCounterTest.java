@@ -3,13 +3,17 @@ package io.grove.client.recipe;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.client.CreateOptions;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
+import io.grove.client.ReadOptions;
 import io.grove.test.GroveTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,6 +35,30 @@ class DistributedCounterTest {
         assertThat(new DistributedCounter(one, "/stock/apples").get())
                 .succeedsWithin(SOON)
                 .isEqualTo(60L);
+    }
+
+    @Test
+    void changesTakeEffectAndCompleteInTheOrderOfTheClientsCalls(GroveClient client) throws Exception {
+        client.blocking().create("/n", null, CreateOptions.persistent());
+        CompletableFuture<Void> attached = new CompletableFuture<>();
+        // Blocks the callback thread, so that no future completes before it has its callback.
+        client.exists("/n", ReadOptions.session().withWatch(_ -> attached.join()))
+                .join();
+        var _ = client.set("/n", "0".getBytes(UTF_8));
+        DistributedCounter counter = new DistributedCounter(client, "/n");
+        Queue<Long> sums = new ConcurrentLinkedQueue<>();
+        List<CompletableFuture<Void>> recorded = new ArrayList<>();
+
+        for (int i = 0; i < 50; i++) {
+            recorded.add(counter.add(1).thenAccept(sums::add));
+            recorded.add(client.add("/n", 1).thenAccept(added -> sums.add(added.value())));
+        }
+        attached.complete(null);
+
+        assertThat(recorded).allSatisfy(done -> assertThat(done).succeedsWithin(SOON));
+        assertThat(sums)
+                .containsExactlyElementsOf(
+                        LongStream.rangeClosed(1, 100).boxed().toList());
     }
 
     @Test
