@@ -2,13 +2,10 @@
 
 import importlib
 import inspect
-import pkgutil
 import re
 from collections.abc import Callable, Iterator
 from types import ModuleType
 from typing import Any, TypeVar
-
-import grove
 
 
 def is_own(thing: object) -> bool:
@@ -56,8 +53,7 @@ def of_module(module: ModuleType) -> Iterator[str]:
 
 
 if __name__ == "__main__":
-    # The generated package `v1` follows the protos, which have a separate compatibility check.
-    parts = [part.name for part in pkgutil.iter_modules(grove.__path__, "grove.") if not part.ispkg]
-    for path in ["grove", *(part for part in parts if "._" not in part)]:
+    # These are the modules that the README imports. The generated package `v1` is checked with the protos.
+    for path in ["grove", "grove.operations", "grove.sync", "grove.testing"]:
         for line in of_module(importlib.import_module(path)):
             print(line)

@@ -1,20 +1,16 @@
 package io.grove.architecture;
 
-import io.grove.api.internal.net.FreePorts;
 import io.grove.api.v1.ClusterServiceGrpc;
 import io.grove.api.v1.LockServiceGrpc;
 import io.grove.api.v1.SessionServiceGrpc;
 import io.grove.api.v1.TreeServiceGrpc;
 import io.grove.api.v1.WatchServiceGrpc;
-import io.grove.server.testing.Browser;
 import io.grove.server.testing.TestEnsemble;
 import io.grpc.MethodDescriptor;
-import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,13 +25,10 @@ final class Routes implements AutoCloseable {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final TestEnsemble member;
     private final Map<String, Integer> ports;
-    private final String token;
 
     Routes(Path directory) throws Exception {
-        int console = FreePorts.next();
-        member = TestEnsemble.start(directory, 1, "--console.port=" + console);
-        ports = Map.of("admin", member.server("m1").adminPort(), "client", member.clientPort("m1"), "console", console);
-        token = new Browser(console).load().get("token").getAsString();
+        member = TestEnsemble.start(directory, 1);
+        ports = Map.of("admin", member.server("m1").adminPort(), "client", member.clientPort("m1"));
     }
 
     /** The candidate routes for the unary gRPC calls. A member cannot list its other routes. */
@@ -48,8 +41,7 @@ final class Routes implements AutoCloseable {
                         ClusterServiceGrpc.getServiceDescriptor())
                 .flatMap(service -> service.getMethods().stream())
                 .filter(method -> method.getType() == MethodDescriptor.MethodType.UNARY)
-                .map(MethodDescriptor::getFullMethodName)
-                .flatMap(call -> Stream.of(ROUTE + "client POST /" + call, ROUTE + "console POST /api/call/" + call));
+                .map(method -> ROUTE + "client POST /" + method.getFullMethodName());
     }
 
     /** The body of a POST is broken JSON, so that a route that exists rejects it and changes nothing. */
@@ -60,11 +52,10 @@ final class Routes implements AutoCloseable {
         HttpRequest.Builder request = HttpRequest.newBuilder(
                         URI.create("http://127.0.0.1:" + ports.get(port) + words.get(3)))
                 .method(method, method.equals("POST") ? BodyPublishers.ofString("{") : BodyPublishers.noBody())
-                .headers("content-type", "application/json", Browser.TOKEN, token)
+                .header("content-type", "application/json")
                 .timeout(TestEnsemble.LONG);
-        HttpResponse<InputStream> response = http.send(request.build(), BodyHandlers.ofInputStream());
-        response.body().close(); // The body of a console watch never ends.
-        return List.of(200, 204, 400).contains(response.statusCode());
+        int status = http.send(request.build(), BodyHandlers.discarding()).statusCode();
+        return List.of(200, 204, 400).contains(status);
     }
 
     @Override

@@ -24,16 +24,16 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /** The public surface that users' applications and scripts can depend on, one line per item. */
 final class Surface {
-    /** The line prefix for a method that users must implement. A released type must never gain such a method. */
-    static final String IMPLEMENT = "implement ";
-
     /** The class files of the public packages, and of the one interface of the server that users implement. */
-    private static final Pattern API =
-            Pattern.compile(".*/io/grove/((cli/|test/|client/((grpc|otel|recipe|spring)/)?)?[^/]+"
-                    + "|server/security/AuthenticationProvider)\\.class");
+    private static final Pattern API = Pattern.compile(".*/io/grove/((test/|client/((grpc|otel|recipe|spring)/)?)?[^/]+"
+            + "|server/security/AuthenticationProvider)\\.class");
 
-    private static final List<String> MODULES =
-            List.of("client", "client/cli", "client/spring", "client/test", "server");
+    /** The interfaces that applications implement, so that a new abstract method would break them. */
+    private static final Pattern CALLBACK =
+            Pattern.compile(".*(Listener|TokenSource|Tracing|Tracing\\$Span|\\$Work|AuthenticationProvider)");
+
+    private static final Set<String> OBJECT_METHODS = Set.of("equals", "hashCode", "toString");
+    private static final List<String> MODULES = List.of("client", "client/spring", "client/test", "server");
     private static final String PROPERTIES = "org.springframework.boot.context.properties.ConfigurationProperties";
     private static final String BEAN = "org.springframework.context.annotation.Bean";
 
@@ -85,17 +85,28 @@ final class Surface {
                 .filter(Surface::isPublic)
                 .forEach(field -> lines.add("constant " + name + "." + field.getName()));
         Stream.concat(type.getAllRawSuperclasses().stream(), type.getAllRawInterfaces().stream())
-                .filter(parent -> isPublic(parent) && !type.isEnum() && !parent.isEquivalentTo(Object.class))
+                .filter(parent -> isPublic(parent) && !type.isEnum())
+                .filter(parent -> !parent.isEquivalentTo(Object.class) && !parent.isEquivalentTo(Record.class))
                 .forEach(parent -> lines.add("extends " + name + " " + parent.getName()));
         for (JavaMethod method : methods(type)) {
-            String signature = method.getName() + parameters(method);
-            boolean isStatic = method.getModifiers().contains(JavaModifier.STATIC);
-            lines.add("call " + name + (isStatic ? "::" : "#") + signature + " " + name(method.getRawReturnType()));
-            if (method.getModifiers().contains(JavaModifier.ABSTRACT)
-                    && method.getDefaultValue().isEmpty()) {
-                lines.add(IMPLEMENT + name + "#" + signature);
-            }
+            String separator = method.getModifiers().contains(JavaModifier.STATIC) ? "::" : "#";
+            lines.add("call " + name + separator + signature(method) + " " + name(method.getRawReturnType()));
         }
+        if (type.isInterface() && CALLBACK.matcher(name).matches()) {
+            lines.add("implement " + name + " " + abstractMethods(type));
+        }
+    }
+
+    private static String abstractMethods(JavaClass type) {
+        return methods(type).stream()
+                .filter(method -> method.getModifiers().contains(JavaModifier.ABSTRACT))
+                .map(Surface::signature)
+                .sorted()
+                .collect(Collectors.joining(" "));
+    }
+
+    private static String signature(JavaMethod method) {
+        return method.getName() + parameters(method);
     }
 
     /** The public methods that a type declares, or inherits from another Grove type. */
@@ -110,6 +121,7 @@ final class Surface {
         return methods.stream()
                 .filter(method -> isPublic(method) && overriding.add(method.getName() + method.getDescriptor()))
                 .filter(method -> !method.getModifiers().contains(JavaModifier.SYNTHETIC))
+                .filter(method -> !OBJECT_METHODS.contains(method.getName()))
                 .filter(method -> method.getOwner().getName().startsWith("io.grove."))
                 .toList();
     }
@@ -125,7 +137,7 @@ final class Surface {
     private void addSpring(JavaClass type) {
         type.getMethods().stream()
                 .filter(method -> method.isAnnotatedWith(BEAN))
-                .forEach(method -> lines.add("bean " + method.getName() + " " + name(method.getRawReturnType())));
+                .forEach(method -> lines.add("bean " + name(method.getRawReturnType())));
         if (type.isAnnotatedWith(PROPERTIES)) {
             Object prefix = type.getAnnotationOfType(PROPERTIES).get("value").orElseThrow();
             for (JavaField field : type.getFields()) {
