@@ -34,7 +34,7 @@ import picocli.CommandLine.TypeConversionException;
             "All commands share one session, so an ephemeral znode lives until the shell exits.",
             "Quotes, backslashes and comments work as in a POSIX shell; nothing is expanded.",
             "A script from a file or pipe stops at the first failing command, and returns its exit code.",
-            "Without --posix, scripts keep backslashes and inner quotes as they are, so JSON needs no quoting."
+            "Run scripts with --posix. Without it, do not rely on backslashes, or on quotes inside a word."
         })
 public final class ShellCommand extends ConnectedCommand {
     @Option(names = "--posix", description = "Applies POSIX quoting to every line of a script.")
