@@ -31,37 +31,28 @@ final class CommandCodec {
     private CommandCodec() {}
 
     static EnvelopeEntry.Builder encode(Command command, EnvelopeEntry.Builder entry) {
-        return switch (command.kind()) {
-            case CREATE, DELETE, DELETE_TREE, SET_DATA, ADD ->
-                entry.setOperation(OperationCodec.encode((Operation) command));
-            case CHECK, CHECK_NOT_EXISTS, READ_STAT, READ_DATA, READ_CHILDREN ->
-                entry.setOperation(OperationCodec.encode((Operation) command));
-            case MULTI -> entry.setMulti(multi((Multi) command));
-            case OPEN_SESSION -> entry.setOpenSession(SessionCodec.encode((OpenSession) command));
-            case ATTACH_SESSION -> entry.setAttachSession(SessionCodec.encode((AttachSession) command));
-            case CLOSE_SESSION -> entry.setCloseSession(SessionCodec.encode((CloseSession) command));
-            case LINGER -> entry.setLinger(SessionCodec.encode((Linger) command));
-            case JOIN_TENANT -> entry.setJoinTenant(SessionCodec.encode((Command.JoinTenant) command));
-            case SET_ACL -> entry.setSetAcl(setAcl((SetAcl) command));
-            case SET_QUOTA -> {
-                SetQuota set = (SetQuota) command;
-                yield entry.setSetQuota(
+        return switch (command) {
+            case Operation operation -> entry.setOperation(OperationCodec.encode(operation));
+            case Multi multi -> entry.setMulti(multi(multi));
+            case OpenSession open -> entry.setOpenSession(SessionCodec.encode(open));
+            case AttachSession attach -> entry.setAttachSession(SessionCodec.encode(attach));
+            case CloseSession close -> entry.setCloseSession(SessionCodec.encode(close));
+            case Linger linger -> entry.setLinger(SessionCodec.encode(linger));
+            case Command.JoinTenant join -> entry.setJoinTenant(SessionCodec.encode(join));
+            case SetAcl set -> entry.setSetAcl(setAcl(set));
+            case SetQuota set ->
+                entry.setSetQuota(
                         SetQuotaEntry.newBuilder().setPath(set.target()).setQuota(AccessCodec.encode(set.quota())));
-            }
-            case REAP ->
-                entry.setReap(ReapEntry.newBuilder()
-                        .setPath(command.target())
-                        .setExpectedPzxid(((Reap) command).expectedPzxid()));
-            case PUBLISH_CONFIG ->
-                entry.setPublishConfig(
-                        PublishConfigEntry.newBuilder().setData(Strict.bytes(((PublishConfig) command).data())));
-            case RAISE_FEATURE_LEVEL ->
-                entry.setRaiseFeatureLevel(
-                        RaiseFeatureLevelEntry.newBuilder().setLevel(((RaiseFeatureLevel) command).level()));
-            case CHANGE_ACCESS -> entry.setChangeAccess(PolicyCodec.encode((Command.ChangeAccess) command));
-            case MOVE -> entry.setMove(MoveCodec.encode((Command.Move) command));
-            case MOVE_TENANT -> entry.setMoveTenant(MoveCodec.encode((Command.MoveTenant) command));
-            case BARRIER -> entry.setBarrier(BarrierEntry.getDefaultInstance());
+            case Reap reap ->
+                entry.setReap(ReapEntry.newBuilder().setPath(reap.target()).setExpectedPzxid(reap.expectedPzxid()));
+            case PublishConfig(byte[] data) ->
+                entry.setPublishConfig(PublishConfigEntry.newBuilder().setData(Strict.bytes(data)));
+            case RaiseFeatureLevel(int level) ->
+                entry.setRaiseFeatureLevel(RaiseFeatureLevelEntry.newBuilder().setLevel(level));
+            case Command.ChangeAccess change -> entry.setChangeAccess(PolicyCodec.encode(change));
+            case Command.Move move -> entry.setMove(MoveCodec.encode(move));
+            case Command.MoveTenant move -> entry.setMoveTenant(MoveCodec.encode(move));
+            case Barrier _ -> entry.setBarrier(BarrierEntry.getDefaultInstance());
         };
     }
 

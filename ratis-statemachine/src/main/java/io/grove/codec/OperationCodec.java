@@ -25,7 +25,6 @@ import io.grove.log.v1.ReadEntry;
 import io.grove.log.v1.SetDataEntry;
 import io.grove.tree.ChildFilter;
 import io.grove.tree.ZnodePath;
-import java.util.Objects;
 import java.util.OptionalLong;
 
 /** Converts operations on znodes to log messages and back, alone or in a multi. */
@@ -34,23 +33,21 @@ final class OperationCodec {
 
     static OperationEntry encode(Operation operation) {
         OperationEntry.Builder entry = OperationEntry.newBuilder();
-        OperationEntry.Builder filled = switch (operation.kind()) {
-            case CREATE -> entry.setCreate(CreateCodec.encode((Create) operation));
-            case DELETE -> entry.setDelete(entry((Delete) operation));
-            case DELETE_TREE -> entry.setDeleteTree(entry((DeleteTree) operation));
-            case SET_DATA -> entry.setSetData(entry((SetData) operation));
-            case ADD ->
-                entry.setAdd(AddEntry.newBuilder().setPath(operation.target()).setDelta(((Add) operation).delta()));
-            case CHECK -> entry.setCheck(entry((Check) operation));
-            case CHECK_NOT_EXISTS ->
-                entry.setCheckNotExists(CheckNotExistsEntry.newBuilder().setPath(operation.target()));
-            case READ_STAT -> entry.setReadStat(read(((ReadStat) operation).path()));
-            case READ_DATA -> entry.setReadData(read(((ReadData) operation).path()));
-            case READ_CHILDREN -> entry.setReadChildren(entry((ReadChildren) operation));
-            case SET_ACL, SET_QUOTA, MULTI, OPEN_SESSION, ATTACH_SESSION, CLOSE_SESSION, LINGER, JOIN_TENANT -> null;
-            case REAP, PUBLISH_CONFIG, RAISE_FEATURE_LEVEL, CHANGE_ACCESS, MOVE, MOVE_TENANT, BARRIER -> null;
+        OperationEntry.Builder filled = switch (operation) {
+            case Create create -> entry.setCreate(CreateCodec.encode(create));
+            case Delete delete -> entry.setDelete(entry(delete));
+            case DeleteTree delete -> entry.setDeleteTree(entry(delete));
+            case SetData set -> entry.setSetData(entry(set));
+            case Add add ->
+                entry.setAdd(AddEntry.newBuilder().setPath(add.target()).setDelta(add.delta()));
+            case Check check -> entry.setCheck(entry(check));
+            case CheckNotExists check ->
+                entry.setCheckNotExists(CheckNotExistsEntry.newBuilder().setPath(check.target()));
+            case ReadStat stat -> entry.setReadStat(read(stat.path()));
+            case ReadData data -> entry.setReadData(read(data.path()));
+            case ReadChildren children -> entry.setReadChildren(entry(children));
         };
-        return Objects.requireNonNull(filled, "not an operation of a multi").build();
+        return filled.build();
     }
 
     static Operation decode(OperationEntry entry) throws FormatException {

@@ -22,8 +22,13 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface Command {
 
-    /** The command's kind, which is unique to its record class. */
-    CommandKind kind();
+    /**
+     * The simple name of the record. It is stored in the log when a rejected write is replaced by another command, such
+     * as {@link StateFull}, so records must not be renamed.
+     */
+    default String recordName() {
+        return getClass().getSimpleName();
+    }
 
     /** The command's target path, as it was sent; empty for a command without a path. */
     default String target() {
@@ -119,11 +124,6 @@ public sealed interface Command {
         public Create withIfExists(IfExists other) {
             return new Create(path, data, mode, owner, ttlMs, acl, other, parents, first);
         }
-
-        @Override
-        public CommandKind kind() {
-            return CommandKind.CREATE;
-        }
     }
 
     /** What a create command does when the znode exists. */
@@ -152,12 +152,7 @@ public sealed interface Command {
      * @param path the znode
      * @param expected the condition on the znode
      */
-    record Delete(ZnodePath path, Expected expected) implements Operation, OfPath, FixedSize {
-        @Override
-        public CommandKind kind() {
-            return CommandKind.DELETE;
-        }
-    }
+    record Delete(ZnodePath path, Expected expected) implements Operation, OfPath, FixedSize {}
 
     /**
      * Deletes a znode and all its descendants.
@@ -166,12 +161,7 @@ public sealed interface Command {
      * @param expected the condition on that znode
      * @param limit the command is rejected if it would delete more znodes than this
      */
-    record DeleteTree(ZnodePath path, Expected expected, int limit) implements Operation, OfPath, FixedSize {
-        @Override
-        public CommandKind kind() {
-            return CommandKind.DELETE_TREE;
-        }
-    }
+    record DeleteTree(ZnodePath path, Expected expected, int limit) implements Operation, OfPath, FixedSize {}
 
     /**
      * Sets the data of a znode.
@@ -185,11 +175,6 @@ public sealed interface Command {
         public long encodedBytesMax() {
             return EncodedBytes.ofText(path.value()) + EncodedBytes.ofData(data);
         }
-
-        @Override
-        public CommandKind kind() {
-            return CommandKind.SET_DATA;
-        }
     }
 
     /**
@@ -201,11 +186,6 @@ public sealed interface Command {
     record Add(ZnodePath path, long delta) implements Operation, OfPath, FixedSize {
         /** The length of the longest sum as text. */
         public static final int SUM_BYTES_MAX = 20;
-
-        @Override
-        public CommandKind kind() {
-            return CommandKind.ADD;
-        }
     }
 
     /**
@@ -214,48 +194,28 @@ public sealed interface Command {
      * @param path the znode
      * @param expected the condition on the znode
      */
-    record Check(ZnodePath path, Expected expected) implements Operation, OfPath, FixedSize {
-        @Override
-        public CommandKind kind() {
-            return CommandKind.CHECK;
-        }
-    }
+    record Check(ZnodePath path, Expected expected) implements Operation, OfPath, FixedSize {}
 
     /**
      * A condition: the znode does not exist. Only within a {@link Multi}.
      *
      * @param path the znode
      */
-    record CheckNotExists(ZnodePath path) implements Operation, OfPath, FixedSize {
-        @Override
-        public CommandKind kind() {
-            return CommandKind.CHECK_NOT_EXISTS;
-        }
-    }
+    record CheckNotExists(ZnodePath path) implements Operation, OfPath, FixedSize {}
 
     /**
      * Reads whether a znode exists. Only within a {@link Multi}.
      *
      * @param path the znode
      */
-    record ReadStat(ZnodePath path) implements Operation, OfPath, FixedSize {
-        @Override
-        public CommandKind kind() {
-            return CommandKind.READ_STAT;
-        }
-    }
+    record ReadStat(ZnodePath path) implements Operation, OfPath, FixedSize {}
 
     /**
      * Reads a znode. Only within a {@link Multi}.
      *
      * @param path the znode
      */
-    record ReadData(ZnodePath path) implements Operation, OfPath, FixedSize {
-        @Override
-        public CommandKind kind() {
-            return CommandKind.READ_DATA;
-        }
-    }
+    record ReadData(ZnodePath path) implements Operation, OfPath, FixedSize {}
 
     /**
      * Reads the names of children. Only within a {@link Multi}.
@@ -265,12 +225,7 @@ public sealed interface Command {
      * @param isDescending whether to list them in reverse order
      */
     record ReadChildren(ZnodePath path, ChildFilter filter, boolean isDescending)
-            implements Operation, OfPath, FixedSize {
-        @Override
-        public CommandKind kind() {
-            return CommandKind.READ_CHILDREN;
-        }
-    }
+            implements Operation, OfPath, FixedSize {}
 
     /**
      * Sets an ACL.
@@ -284,11 +239,6 @@ public sealed interface Command {
         public long encodedBytesMax() {
             return EncodedBytes.ofText(path.value()) + EncodedBytes.of(acl);
         }
-
-        @Override
-        public CommandKind kind() {
-            return CommandKind.SET_ACL;
-        }
     }
 
     /**
@@ -297,12 +247,7 @@ public sealed interface Command {
      * @param path the root of the subtree that it limits
      * @param quota the limits; {@link Quota#NONE} removes the quota
      */
-    record SetQuota(ZnodePath path, Quota quota) implements OfClient, OfPath, FixedSize {
-        @Override
-        public CommandKind kind() {
-            return CommandKind.SET_QUOTA;
-        }
-    }
+    record SetQuota(ZnodePath path, Quota quota) implements OfClient, OfPath, FixedSize {}
 
     /**
      * Several operations, all or none, at one zxid; each sees the effects of those before it.
@@ -319,11 +264,6 @@ public sealed interface Command {
         /** Copies the list. */
         public Multi {
             operations = List.copyOf(operations);
-        }
-
-        @Override
-        public CommandKind kind() {
-            return CommandKind.MULTI;
         }
     }
 
@@ -364,11 +304,6 @@ public sealed interface Command {
         public OpenSession(long timeoutMs, byte[] secretHash, String clientName, boolean internal) {
             this(timeoutMs, secretHash, clientName, Collections.emptySortedMap(), 0, internal);
         }
-
-        @Override
-        public CommandKind kind() {
-            return CommandKind.OPEN_SESSION;
-        }
     }
 
     /**
@@ -381,11 +316,6 @@ public sealed interface Command {
         @Override
         public long encodedBytesMax() {
             return EncodedBytes.FIELDS + EncodedBytes.ofData(secretHash);
-        }
-
-        @Override
-        public CommandKind kind() {
-            return CommandKind.ATTACH_SESSION;
         }
     }
 
@@ -405,11 +335,6 @@ public sealed interface Command {
         public boolean isEviction() {
             return reason == CloseReason.KILLED && expectedEpoch != 0;
         }
-
-        @Override
-        public CommandKind kind() {
-            return CommandKind.CLOSE_SESSION;
-        }
     }
 
     /**
@@ -420,12 +345,7 @@ public sealed interface Command {
      * @param lingerMs the timeout in milliseconds, already within the configured limit
      * @param expectedEpoch the epoch under which the sender is attached
      */
-    record Linger(SessionId sessionId, long lingerMs, long expectedEpoch) implements FixedSize {
-        @Override
-        public CommandKind kind() {
-            return CommandKind.LINGER;
-        }
-    }
+    record Linger(SessionId sessionId, long lingerMs, long expectedEpoch) implements FixedSize {}
 
     /**
      * Assigns a session to a tenant, unless the session already has a tenant. Rejected if the tenant is at its session
@@ -439,11 +359,6 @@ public sealed interface Command {
         public long encodedBytesMax() {
             return EncodedBytes.ofText(tenant);
         }
-
-        @Override
-        public CommandKind kind() {
-            return CommandKind.JOIN_TENANT;
-        }
     }
 
     /**
@@ -453,12 +368,7 @@ public sealed interface Command {
      * @param path the znode
      * @param expectedPzxid its pzxid when the leader found it
      */
-    record Reap(ZnodePath path, long expectedPzxid) implements OfPath, FixedSize {
-        @Override
-        public CommandKind kind() {
-            return CommandKind.REAP;
-        }
-    }
+    record Reap(ZnodePath path, long expectedPzxid) implements OfPath, FixedSize {}
 
     /**
      * Writes the member list to its znode, if the stored list differs.
@@ -470,11 +380,6 @@ public sealed interface Command {
         public long encodedBytesMax() {
             return EncodedBytes.FIELDS + EncodedBytes.ofData(data);
         }
-
-        @Override
-        public CommandKind kind() {
-            return CommandKind.PUBLISH_CONFIG;
-        }
     }
 
     /**
@@ -482,12 +387,7 @@ public sealed interface Command {
      *
      * @param level the level, from 1
      */
-    record RaiseFeatureLevel(int level) implements FixedSize {
-        @Override
-        public CommandKind kind() {
-            return CommandKind.RAISE_FEATURE_LEVEL;
-        }
-    }
+    record RaiseFeatureLevel(int level) implements FixedSize {}
 
     /**
      * Changes the access policy: all edits or none.
@@ -505,11 +405,6 @@ public sealed interface Command {
         public long encodedBytesMax() {
             return EncodedBytes.FIELDS
                     + edits.stream().mapToLong(EncodedBytes::of).sum();
-        }
-
-        @Override
-        public CommandKind kind() {
-            return CommandKind.CHANGE_ACCESS;
         }
     }
 
@@ -531,11 +426,6 @@ public sealed interface Command {
         public long encodedBytesMax() {
             return EncodedBytes.FIELDS
                     + edits.stream().mapToLong(MoveEdit::encodedBytesMax).sum();
-        }
-
-        @Override
-        public CommandKind kind() {
-            return CommandKind.MOVE;
         }
     }
 
@@ -577,20 +467,10 @@ public sealed interface Command {
                     + policy.stream().mapToLong(EncodedBytes::of).sum()
                     + edits.stream().mapToLong(MoveEdit::encodedBytesMax).sum();
         }
-
-        @Override
-        public CommandKind kind() {
-            return CommandKind.MOVE_TENANT;
-        }
     }
 
     /** A no-op that only takes a zxid. Linearizable reads wait until it is applied locally. */
-    record Barrier() implements FixedSize {
-        @Override
-        public CommandKind kind() {
-            return CommandKind.BARRIER;
-        }
-    }
+    record Barrier() implements FixedSize {}
 
     /** Why a session is closed. */
     enum CloseReason {

@@ -32,8 +32,8 @@ public final class StateFull {
     /** The command to log instead of a write that would exceed the state size limit {@code bytesMax}. */
     public static CommandEnvelope insteadOf(CommandEnvelope write, long bytesMax) {
         String target = write.command().target();
-        String rejected = write.command().kind().recordName() + " "
-                + target.substring(0, Math.min(target.length(), TARGET_CHARS_MAX));
+        String rejected =
+                write.command().recordName() + " " + target.substring(0, Math.min(target.length(), TARGET_CHARS_MAX));
         return write.with(
                 new Command.Create(PREFIX + bytesMax, rejected.getBytes(UTF_8), CreateMode.PERSISTENT, SessionId.NONE));
     }

@@ -58,12 +58,14 @@ public record Applied(
 
     /** The znode that the command changes without an event if it succeeds; null if none. See also {@link #isMove}. */
     public @Nullable ZnodePath changedWithoutEvent() {
-        return switch (envelope.command().kind()) {
-            case SET_ACL -> ((Command.SetAcl) envelope.command()).path();
-            case CREATE, DELETE, DELETE_TREE, SET_DATA, ADD, SET_QUOTA, MULTI -> null;
-            case CHECK, CHECK_NOT_EXISTS, READ_STAT, READ_DATA, READ_CHILDREN -> null;
-            case OPEN_SESSION, ATTACH_SESSION, CLOSE_SESSION, LINGER, JOIN_TENANT -> null;
-            case REAP, PUBLISH_CONFIG, RAISE_FEATURE_LEVEL, CHANGE_ACCESS, MOVE, MOVE_TENANT, BARRIER -> null;
+        return switch (envelope.command()) {
+            case Command.SetAcl set -> set.path();
+            case Command.Create _, Command.Delete _, Command.DeleteTree _, Command.SetData _, Command.Add _ -> null;
+            case Command.SetQuota _, Command.Multi _, Command.Check _, Command.CheckNotExists _ -> null;
+            case Command.ReadStat _, Command.ReadData _, Command.ReadChildren _, Command.OpenSession _ -> null;
+            case Command.AttachSession _, Command.CloseSession _, Command.Linger _, Command.JoinTenant _ -> null;
+            case Command.Reap _, Command.PublishConfig _, Command.RaiseFeatureLevel _, Command.ChangeAccess _ -> null;
+            case Command.Move _, Command.MoveTenant _, Command.Barrier _ -> null;
         };
     }
 

@@ -87,36 +87,42 @@ public record Denials(MachineState state, Access access) {
     }
 
     private boolean allows(Command command) {
-        ZnodePath path = command instanceof Command.OfPath named ? named.path() : ZnodePath.ROOT;
-        return switch (command.kind()) {
-            case MULTI -> {
-                // Treats a commit that is empty, or only reads the member list, as denied: otherwise a caller without
-                // any permission could add it to the log.
-                List<Command.Operation> parts = ((Command.Multi) command).operations();
-                yield parts.stream().allMatch(this::allows)
+        return switch (command) {
+            // Treats a commit that is empty, or only reads the member list, as denied: otherwise a caller without any
+            // permission could add it to the log.
+            case Command.Multi(List<Command.Operation> parts) ->
+                parts.stream().allMatch(this::allows)
                         && !parts.stream().allMatch(part -> part.target().equals(SystemPaths.CONFIG.value()));
-            }
-            case CREATE -> allowsCreate((Command.Create) command);
-            case SET_DATA, ADD -> isAllowedByAcl(Permission.WRITE, path, 0);
-            case SET_ACL -> isAllowedByAcl(Permission.ADMIN, path, 0);
-            case DELETE, DELETE_TREE -> isAllowedByAcl(Permission.DELETE, path, 1);
-            case CHECK_NOT_EXISTS, READ_STAT ->
-                state.tree().find(path) == null || isAllowedByAcl(Permission.READ, path, 0);
-            case CHECK, READ_DATA, READ_CHILDREN -> isAllowedByAcl(Permission.READ, path, 0);
-            case SET_QUOTA -> access.quotaDenial(path, state.tree()) == null;
-            case CHANGE_ACCESS -> {
-                List<AccessEdit> edits = ((Command.ChangeAccess) command).edits();
+            case Command.Create create -> allowsCreate(create);
+            case Command.SetData set -> isAllowedByAcl(Permission.WRITE, set.path(), 0);
+            case Command.Add add -> isAllowedByAcl(Permission.WRITE, add.path(), 0);
+            case Command.SetAcl set -> isAllowedByAcl(Permission.ADMIN, set.path(), 0);
+            case Command.Delete delete -> isAllowedByAcl(Permission.DELETE, delete.path(), 1);
+            case Command.DeleteTree delete -> isAllowedByAcl(Permission.DELETE, delete.path(), 1);
+            case Command.CheckNotExists(ZnodePath path) -> isMissingOrReadable(path);
+            case Command.ReadStat(ZnodePath path) -> isMissingOrReadable(path);
+            case Command.Check check -> isAllowedByAcl(Permission.READ, check.path(), 0);
+            case Command.ReadData read -> isAllowedByAcl(Permission.READ, read.path(), 0);
+            case Command.ReadChildren read -> isAllowedByAcl(Permission.READ, read.path(), 0);
+            case Command.SetQuota set -> access.quotaDenial(set.path(), state.tree()) == null;
+            case Command.ChangeAccess change -> {
+                List<AccessEdit> edits = change.edits();
                 yield access.isAdministrator(state.tree())
                         || OwnerChanges.rejectionOfEdits(new Draft(state, 0, access.caller()), edits) == null;
             }
-            case MOVE, MOVE_TENANT -> access.isAdministrator(state.tree());
-            case RAISE_FEATURE_LEVEL -> access.has(Duty.MEMBERS, state.tree());
-            case CLOSE_SESSION ->
-                ((Command.CloseSession) command).reason() != Command.CloseReason.KILLED
-                        || access.has(Duty.SESSIONS, state.tree());
-            case BARRIER -> access.caller().isSuper(); // Clients log a barrier only in place of a malformed write.
-            case OPEN_SESSION, ATTACH_SESSION, LINGER, JOIN_TENANT, REAP, PUBLISH_CONFIG -> true;
+            case Command.Move _, Command.MoveTenant _ -> access.isAdministrator(state.tree());
+            case Command.RaiseFeatureLevel _ -> access.has(Duty.MEMBERS, state.tree());
+            case Command.CloseSession close ->
+                close.reason() != Command.CloseReason.KILLED || access.has(Duty.SESSIONS, state.tree());
+            // Clients log a barrier only in place of a malformed write.
+            case Command.Barrier _ -> access.caller().isSuper();
+            case Command.OpenSession _, Command.AttachSession _, Command.Linger _, Command.JoinTenant _ -> true;
+            case Command.Reap _, Command.PublishConfig _ -> true;
         };
+    }
+
+    private boolean isMissingOrReadable(ZnodePath path) {
+        return state.tree().find(path) == null || isAllowedByAcl(Permission.READ, path, 0);
     }
 
     /**

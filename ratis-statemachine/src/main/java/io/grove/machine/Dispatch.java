@@ -3,61 +3,75 @@ package io.grove.machine;
 import io.grove.access.Access;
 import io.grove.access.Denial;
 import io.grove.command.Command;
-import io.grove.command.CommandKind;
 import io.grove.command.ErrorCode;
 import io.grove.command.Feature;
 import io.grove.command.Result;
 import io.grove.tree.Caller;
 import io.grove.tree.Permission;
 import io.grove.tree.ZnodePath;
-import java.util.EnumMap;
-import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table of handlers, one for each kind of command. The server asks it whether the policy allows a command, and
- * which feature level the command needs.
+ * Passes each command to its handler. The server asks it whether the policy allows a command, and which feature level
+ * the command needs.
  */
 public final class Dispatch {
-    private static final Map<CommandKind, Handler<?>> HANDLERS = new EnumMap<>(CommandKind.class);
+    private Dispatch() {}
 
-    static {
-        for (CommandKind kind : CommandKind.values()) {
-            HANDLERS.put(kind, newHandler(kind));
+    /** A command with the handler of its type. */
+    private record Bound<C extends Command>(C command, Handler<C> handler) {
+        Feature feature() {
+            return handler.feature(command);
+        }
+
+        @Nullable
+        Denial denial(Access access) {
+            return handler.denial(access, command);
+        }
+
+        long growthMax(Caller caller) {
+            return handler.growthMax(command, caller);
+        }
+
+        Result apply(Draft draft) {
+            return isLimited(command)
+                    ? TenantHandler.withinLimits(draft, command, handler)
+                    : handler.apply(draft, command);
         }
     }
 
-    private Dispatch() {}
-
-    private static Handler<?> newHandler(CommandKind kind) {
-        return switch (kind) {
-            case CREATE -> new CreateHandler();
-            case DELETE -> new DeleteHandler();
-            case DELETE_TREE -> new DeleteTreeHandler();
-            case SET_DATA -> new SetDataHandler();
-            case ADD -> new AddHandler();
-            case SET_ACL -> new SetAclHandler();
-            case SET_QUOTA -> new SetQuotaHandler();
-            case MULTI -> new MultiHandler();
-            case CHECK -> new ReadHandler<>(Feature.BASIC, Access::existsDenial, CheckHandler::exists);
-            case CHECK_NOT_EXISTS -> new ReadHandler<>(Feature.BASIC, Access::existsDenial, CheckHandler::notExists);
-            case READ_STAT -> new ReadHandler<Command.ReadStat>(Feature.BASIC, Access::existsDenial, ReadHandler::stat);
-            case READ_DATA -> new ReadHandler<Command.ReadData>(Feature.BASIC, Dispatch::unreadable, ReadHandler::data);
-            case READ_CHILDREN ->
-                new ReadHandler<Command.ReadChildren>(Feature.BASIC, Dispatch::unreadable, ReadHandler::children);
-            case OPEN_SESSION -> new OpenSessionHandler();
-            case ATTACH_SESSION -> new AttachSessionHandler();
-            case CLOSE_SESSION -> new CloseSessionHandler();
-            case LINGER -> new LingerHandler();
-            case JOIN_TENANT -> new TenantHandler();
-            case REAP -> new ReapHandler();
-            case PUBLISH_CONFIG -> new PublishConfigHandler();
-            case RAISE_FEATURE_LEVEL -> new RaiseFeatureLevelHandler();
-            case CHANGE_ACCESS -> new ChangeAccessHandler();
-            case MOVE -> new MoveHandler();
-            case MOVE_TENANT -> new TenantMoveHandler();
-            case BARRIER -> new BarrierHandler();
+    private static Bound<?> bind(Command command) {
+        return switch (command) {
+            case Command.Create create -> new Bound<>(create, new CreateHandler());
+            case Command.Delete delete -> new Bound<>(delete, new DeleteHandler());
+            case Command.DeleteTree delete -> new Bound<>(delete, new DeleteTreeHandler());
+            case Command.SetData set -> new Bound<>(set, new SetDataHandler());
+            case Command.Add add -> new Bound<>(add, new AddHandler());
+            case Command.SetAcl set -> new Bound<>(set, new SetAclHandler());
+            case Command.SetQuota set -> new Bound<>(set, new SetQuotaHandler());
+            case Command.Multi multi -> new Bound<>(multi, new MultiHandler());
+            case Command.Check check ->
+                new Bound<>(check, new ReadHandler<>(Feature.BASIC, Access::existsDenial, CheckHandler::exists));
+            case Command.CheckNotExists check ->
+                new Bound<>(check, new ReadHandler<>(Feature.BASIC, Access::existsDenial, CheckHandler::notExists));
+            case Command.ReadStat read ->
+                new Bound<>(read, new ReadHandler<>(Feature.BASIC, Access::existsDenial, ReadHandler::stat));
+            case Command.ReadData read ->
+                new Bound<>(read, new ReadHandler<>(Feature.BASIC, Dispatch::unreadable, ReadHandler::data));
+            case Command.ReadChildren read ->
+                new Bound<>(read, new ReadHandler<>(Feature.BASIC, Dispatch::unreadable, ReadHandler::children));
+            case Command.OpenSession open -> new Bound<>(open, new OpenSessionHandler());
+            case Command.AttachSession attach -> new Bound<>(attach, new AttachSessionHandler());
+            case Command.CloseSession close -> new Bound<>(close, new CloseSessionHandler());
+            case Command.Linger linger -> new Bound<>(linger, new LingerHandler());
+            case Command.JoinTenant join -> new Bound<>(join, new TenantHandler());
+            case Command.Reap reap -> new Bound<>(reap, new ReapHandler());
+            case Command.PublishConfig publish -> new Bound<>(publish, new PublishConfigHandler());
+            case Command.RaiseFeatureLevel raise -> new Bound<>(raise, new RaiseFeatureLevelHandler());
+            case Command.ChangeAccess change -> new Bound<>(change, new ChangeAccessHandler());
+            case Command.Move move -> new Bound<>(move, new MoveHandler());
+            case Command.MoveTenant move -> new Bound<>(move, new TenantMoveHandler());
+            case Command.Barrier barrier -> new Bound<>(barrier, new BarrierHandler());
         };
     }
 
@@ -65,58 +79,63 @@ public final class Dispatch {
         return access.ungranted(Permission.READ, path);
     }
 
-    @SuppressWarnings("unchecked") // DispatchTest shows that each handler accepts the commands of its kind.
-    private static Handler<Command> handler(CommandKind kind) {
-        return (Handler<Command>) Objects.requireNonNull(HANDLERS.get(kind));
-    }
-
     /** The feature that a command needs. Members that lack its level cannot read the command from the log. */
     public static Feature feature(Command command) {
-        return handler(command.kind()).feature(command);
+        return bind(command).feature();
     }
 
     /** Why the policy rejects a command, or the first operation of a multi that it rejects; null if it does not. */
     public static @Nullable Denial denial(Access access, Command command) {
-        return handler(command.kind()).denial(access, command);
+        return bind(command).denial(access);
     }
 
     static long growthMax(Command command, Caller caller) {
-        return handler(command.kind()).growthMax(command, caller);
+        return bind(command).growthMax(caller);
     }
 
     /** Applies the command of an envelope. A multi has no checks of its own: it checks each operation in turn. */
     static Result apply(Draft draft, Command command) {
-        return switch (command.kind()) {
-            case MULTI -> handler(CommandKind.MULTI).apply(draft, command);
-            case CHECK, CHECK_NOT_EXISTS, READ_STAT, READ_DATA, READ_CHILDREN ->
-                Result.Failure.of(ErrorCode.BAD_ARGUMENTS, "");
-            case REAP, PUBLISH_CONFIG, RAISE_FEATURE_LEVEL, BARRIER -> checkAndApply(draft, command);
-            case CHANGE_ACCESS, MOVE, MOVE_TENANT -> checkAndApply(draft, command);
-            case CREATE, DELETE, DELETE_TREE, SET_DATA, ADD, SET_ACL, SET_QUOTA -> checkAndApply(draft, command);
-            case OPEN_SESSION, ATTACH_SESSION, CLOSE_SESSION, LINGER, JOIN_TENANT -> checkAndApply(draft, command);
+        return switch (command) {
+            case Command.Multi multi -> new MultiHandler().apply(draft, multi);
+            case Command.Check _,
+                    Command.CheckNotExists _,
+                    Command.ReadStat _,
+                    Command.ReadData _,
+                    Command.ReadChildren _ -> Result.Failure.of(ErrorCode.BAD_ARGUMENTS, "");
+            case Command.Create _, Command.Delete _, Command.DeleteTree _ -> checkAndApply(draft, command);
+            case Command.SetData _, Command.Add _, Command.SetAcl _ -> checkAndApply(draft, command);
+            case Command.SetQuota _, Command.OpenSession _, Command.AttachSession _ -> checkAndApply(draft, command);
+            case Command.CloseSession _, Command.Linger _, Command.JoinTenant _ -> checkAndApply(draft, command);
+            case Command.Reap _, Command.PublishConfig _, Command.RaiseFeatureLevel _ -> checkAndApply(draft, command);
+            case Command.ChangeAccess _, Command.Move _, Command.MoveTenant _ -> checkAndApply(draft, command);
+            case Command.Barrier _ -> checkAndApply(draft, command);
         };
     }
 
     /** The order is: grant, feature level, the handler's checks, and the tenant's limits if they apply. */
     static Result checkAndApply(Draft draft, Command command) {
-        CommandKind kind = command.kind();
-        Handler<Command> handler = handler(kind);
-        Denial denial = handler.denial(draft.access(), command);
+        Bound<?> bound = bind(command);
+        Denial denial = bound.denial(draft.access());
         if (denial != null) {
             return Rejection.of(denial).at(draft, command.target());
         }
-        Feature feature = handler.feature(command);
+        Feature feature = bound.feature();
         if (!draft.has(feature) && !skipsLevelCheck(command)) {
             return Rejection.of(ErrorCode.BAD_ARGUMENTS, feature.notReached()).at(draft, command.target());
         }
-        boolean isLimited = switch (kind) {
-            case CREATE, SET_DATA, ADD, SET_ACL -> true;
-            case DELETE, DELETE_TREE, SET_QUOTA, MULTI -> false;
-            case CHECK, CHECK_NOT_EXISTS, READ_STAT, READ_DATA, READ_CHILDREN -> false;
-            case OPEN_SESSION, ATTACH_SESSION, CLOSE_SESSION, LINGER, JOIN_TENANT -> false;
-            case REAP, PUBLISH_CONFIG, RAISE_FEATURE_LEVEL, CHANGE_ACCESS, MOVE, MOVE_TENANT, BARRIER -> false;
+        return bound.apply(draft);
+    }
+
+    /** Whether the limits of a tenant apply to a command. */
+    private static boolean isLimited(Command command) {
+        return switch (command) {
+            case Command.Create _, Command.SetData _, Command.Add _, Command.SetAcl _ -> true;
+            case Command.Delete _, Command.DeleteTree _, Command.SetQuota _, Command.Multi _, Command.Check _ -> false;
+            case Command.CheckNotExists _, Command.ReadStat _, Command.ReadData _, Command.ReadChildren _ -> false;
+            case Command.OpenSession _, Command.AttachSession _, Command.CloseSession _, Command.Linger _ -> false;
+            case Command.JoinTenant _, Command.Reap _, Command.PublishConfig _, Command.RaiseFeatureLevel _ -> false;
+            case Command.ChangeAccess _, Command.Move _, Command.MoveTenant _, Command.Barrier _ -> false;
         };
-        return isLimited ? TenantHandler.withinLimits(draft, command, handler) : handler.apply(draft, command);
     }
 
     /**

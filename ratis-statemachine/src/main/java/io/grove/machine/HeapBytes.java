@@ -229,12 +229,10 @@ public final class HeapBytes {
 
     /** Whether the operation's result can contain more than a Stat and a path. */
     private static boolean returnsContent(Command.Operation operation) {
-        return switch (operation.kind()) {
-            case READ_DATA, READ_CHILDREN -> true;
-            case CREATE, DELETE, DELETE_TREE, SET_DATA, ADD, SET_ACL, SET_QUOTA, MULTI -> false;
-            case CHECK, CHECK_NOT_EXISTS, READ_STAT -> false;
-            case OPEN_SESSION, ATTACH_SESSION, CLOSE_SESSION, LINGER, JOIN_TENANT -> false;
-            case REAP, PUBLISH_CONFIG, RAISE_FEATURE_LEVEL, CHANGE_ACCESS, MOVE, MOVE_TENANT, BARRIER -> false;
+        return switch (operation) {
+            case Command.ReadData _, Command.ReadChildren _ -> true;
+            case Command.Create _, Command.Delete _, Command.DeleteTree _, Command.SetData _, Command.Add _ -> false;
+            case Command.Check _, Command.CheckNotExists _, Command.ReadStat _ -> false;
         };
     }
 

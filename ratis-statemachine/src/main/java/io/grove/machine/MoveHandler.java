@@ -135,16 +135,19 @@ final class MoveHandler implements Handler<Command.Move> {
         if (!state.move().isRunning() || StateFull.rejectedBy(command) != null) {
             return false;
         }
-        return switch (command.kind()) {
-            case OPEN_SESSION -> !((Command.OpenSession) command).internal();
-            case CLOSE_SESSION -> {
-                Session session = state.sessions().find(((Command.CloseSession) command).sessionId());
+        return switch (command) {
+            case Command.OpenSession open -> !open.internal();
+            case Command.CloseSession close -> {
+                Session session = state.sessions().find(close.sessionId());
                 yield session != null && !session.isInternal();
             }
-            case BARRIER, PUBLISH_CONFIG, RAISE_FEATURE_LEVEL, CHANGE_ACCESS, MOVE -> false;
-            case CREATE, DELETE, DELETE_TREE, SET_DATA, ADD, SET_ACL, SET_QUOTA, MULTI -> true;
-            case CHECK, CHECK_NOT_EXISTS, READ_STAT, READ_DATA, READ_CHILDREN -> true;
-            case ATTACH_SESSION, LINGER, JOIN_TENANT, REAP, MOVE_TENANT -> true;
+            case Command.Barrier _, Command.PublishConfig _, Command.RaiseFeatureLevel _ -> false;
+            case Command.ChangeAccess _, Command.Move _ -> false;
+            case Command.Create _, Command.Delete _, Command.DeleteTree _, Command.SetData _, Command.Add _ -> true;
+            case Command.SetAcl _, Command.SetQuota _, Command.Multi _, Command.Check _ -> true;
+            case Command.CheckNotExists _, Command.ReadStat _, Command.ReadData _, Command.ReadChildren _ -> true;
+            case Command.AttachSession _, Command.Linger _, Command.JoinTenant _, Command.Reap _ -> true;
+            case Command.MoveTenant _ -> true;
         };
     }
 }

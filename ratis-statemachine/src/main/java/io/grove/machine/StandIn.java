@@ -27,7 +27,7 @@ public record StandIn(String kind, Result.Failure failure, String why) {
         String why = failure.code() == ErrorCode.INVALID_ACL
                 ? ""
                 : trial.explanation().text();
-        String head = "rejected," + write.kind().recordName() + "," + failure.code() + "," + failure.failedOperation();
+        String head = "rejected," + write.recordName() + "," + failure.code() + "," + failure.failedOperation();
         String path = head + "," + encoded(failure.path()) + "," + encoded(why);
         SessionId owner = write instanceof Command.Create create ? create.owner() : SessionId.NONE;
         return new Command.Create(path, null, CreateMode.PERSISTENT, owner);

@@ -63,7 +63,7 @@ final class TenantHandler implements Handler<Command.JoinTenant> {
      * Applies a write, and rejects it if it takes its tenant beyond a limit; the caller then discards the draft. A
      * write that adds nothing is never rejected.
      */
-    static Result withinLimits(Draft draft, Command write, Handler<Command> handler) {
+    static <C extends Command> Result withinLimits(Draft draft, C write, Handler<C> handler) {
         Tenant tenant = draft.policy().tenantAt(write.target());
         ZnodeTree before = draft.tree();
         Result result = handler.apply(draft, write);

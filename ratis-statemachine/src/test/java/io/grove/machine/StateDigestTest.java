@@ -71,7 +71,9 @@ class StateDigestTest {
                 new Command.Delete(new ZnodePath("/a/b"), Expected.ANY))) {
             state = States.after(state, command);
 
-            assertThat(state.digest()).as("after %s", command.kind()).isEqualTo(Invariants.recomputedDigest(state));
+            assertThat(state.digest())
+                    .as("after %s", command.recordName())
+                    .isEqualTo(Invariants.recomputedDigest(state));
         }
         assertThat(state.tree().find(path).data()).isEqualTo(bytes("small"));
     }

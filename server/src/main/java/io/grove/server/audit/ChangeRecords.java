@@ -68,42 +68,42 @@ public record ChangeRecords(String member) {
             return client.isService() ? List.of() : List.of(rejected(applied, client, failure));
         }
         String operation = operation(applied.envelope());
-        return switch (command.kind()) {
-            case CREATE, DELETE, SET_DATA, MULTI, PUBLISH_CONFIG -> ofChanges(applied, client);
-            case DELETE_TREE ->
+        return switch (command) {
+            case Command.Create _, Command.Delete _, Command.SetData _, Command.Multi _, Command.PublishConfig _ -> ofChanges(applied, client);
+            case Command.DeleteTree _ ->
                 records(
                         applied,
                         client,
                         operation,
                         List.of(command.target()),
                         applied.changes().size() + " znodes");
-            case ADD, SET_ACL, SET_QUOTA -> records(applied, client, operation, List.of(command.target()), "");
-            case CHANGE_ACCESS -> ofAccess(before, applied, client, ((Command.ChangeAccess) command).edits());
-            case MOVE -> {
-                MoveProgress to = ((Command.Move) command).to();
+            case Command.Add _, Command.SetAcl _, Command.SetQuota _ -> records(applied, client, operation, List.of(command.target()), "");
+            case Command.ChangeAccess change -> ofAccess(before, applied, client, change.edits());
+            case Command.Move move -> {
+                MoveProgress to = move.to();
                 String detail = (to.isFinished() ? "finished" : "begun") + " at ZooKeeper's zxid " + to.sourceZxid();
                 boolean isNotable = !applied.next().move().equals(before.move()) && (to.isFinished() || to.step() == 1);
                 yield isNotable ? records(applied, client, operation, List.of(), detail) : List.of();
             }
-            case MOVE_TENANT -> {
-                Command.MoveTenant move = (Command.MoveTenant) command;
+            case Command.MoveTenant move -> {
                 String detail = move.step().name().toLowerCase(Locale.ROOT) + " " + move.tenant();
                 boolean isNotable =
                         applied.next().access().version() != before.access().version();
                 yield isNotable ? records(applied, client, operation, List.of(), detail) : List.of();
             }
-            case RAISE_FEATURE_LEVEL -> {
-                String detail = "level " + ((Command.RaiseFeatureLevel) command).level();
+            case Command.RaiseFeatureLevel(int level) -> {
+                String detail = "level " + level;
                 // Only a client's request is recorded; the ensemble itself raises the feature level only at bootstrap.
                 yield client.isService() ? List.of() : records(applied, client, operation, List.of(), detail);
             }
-            case OPEN_SESSION, ATTACH_SESSION, CLOSE_SESSION, LINGER, REAP -> {
+            case Command.OpenSession _, Command.AttachSession _, Command.CloseSession _, Command.Linger _, Command.Reap _ -> {
                 List<String> paths = applied.changes().stream()
                         .map(change -> change.path().value())
                         .toList();
                 yield records(applied, client, operation, paths, detail(before, command));
             }
-            case CHECK, CHECK_NOT_EXISTS, READ_STAT, READ_DATA, READ_CHILDREN, JOIN_TENANT, BARRIER -> List.of();
+            case Command.Check _, Command.CheckNotExists _, Command.ReadStat _, Command.ReadData _ -> List.of();
+            case Command.ReadChildren _, Command.JoinTenant _, Command.Barrier _ -> List.of();
         };
     }
 
@@ -187,7 +187,7 @@ public record ChangeRecords(String member) {
         }
         return command instanceof Command.Reap
                 ? AuditRecord.EXPIRE_ZNODE
-                : Operation.of(command.kind()).label();
+                : Operation.of(command).label();
     }
 
     private static String detail(MachineState before, Command command) {
@@ -229,20 +229,17 @@ public record ChangeRecords(String member) {
 
     /** Returns the client's session. The sender may differ: a member sends unary calls in its internal session. */
     private static SessionId session(Command command, SessionId sender) {
-        return switch (command.kind()) {
-            case ATTACH_SESSION -> ((Command.AttachSession) command).sessionId();
-            case LINGER -> ((Command.Linger) command).sessionId();
-            case CLOSE_SESSION -> {
-                Command.CloseSession close = (Command.CloseSession) command;
-                yield close.reason() == Command.CloseReason.KILLED ? SessionId.NONE : close.sessionId();
-            }
-            case CREATE -> {
-                SessionId owner = ((Command.Create) command).owner();
-                yield owner.isNone() ? sender : owner;
-            }
-            case DELETE, DELETE_TREE, SET_DATA, ADD, SET_ACL, SET_QUOTA, MULTI -> sender;
-            case CHECK, CHECK_NOT_EXISTS, READ_STAT, READ_DATA, READ_CHILDREN, OPEN_SESSION, JOIN_TENANT -> sender;
-            case REAP, PUBLISH_CONFIG, RAISE_FEATURE_LEVEL, CHANGE_ACCESS, MOVE, MOVE_TENANT, BARRIER -> sender;
+        return switch (command) {
+            case Command.AttachSession attach -> attach.sessionId();
+            case Command.Linger linger -> linger.sessionId();
+            case Command.CloseSession close ->
+                close.reason() == Command.CloseReason.KILLED ? SessionId.NONE : close.sessionId();
+            case Command.Create create -> create.owner().isNone() ? sender : create.owner();
+            case Command.Delete _, Command.DeleteTree _, Command.SetData _, Command.Add _, Command.SetAcl _ -> sender;
+            case Command.SetQuota _, Command.Multi _, Command.Check _, Command.CheckNotExists _ -> sender;
+            case Command.ReadStat _, Command.ReadData _, Command.ReadChildren _, Command.OpenSession _ -> sender;
+            case Command.JoinTenant _, Command.Reap _, Command.PublishConfig _, Command.RaiseFeatureLevel _ -> sender;
+            case Command.ChangeAccess _, Command.Move _, Command.MoveTenant _, Command.Barrier _ -> sender;
         };
     }
 

@@ -92,17 +92,17 @@ final class ReapIndex {
      * lookup.
      */
     private static boolean mayBeCandidate(Command command) {
-        return switch (command.kind()) {
-            case CREATE -> {
-                Command.Create create = (Command.Create) command;
-                yield create.mode().hasTtl() || create.first().sequence() > 0;
-            }
-            case MULTI -> ((Command.Multi) command).operations().stream().anyMatch(ReapIndex::mayBeCandidate);
-            case MOVE_TENANT -> true;
-            case DELETE, DELETE_TREE, SET_DATA, ADD, SET_ACL, SET_QUOTA -> false;
-            case CHECK, CHECK_NOT_EXISTS, READ_STAT, READ_DATA, READ_CHILDREN -> false;
-            case OPEN_SESSION, ATTACH_SESSION, CLOSE_SESSION, LINGER, JOIN_TENANT -> false;
-            case REAP, PUBLISH_CONFIG, RAISE_FEATURE_LEVEL, CHANGE_ACCESS, MOVE, BARRIER -> false;
+        return switch (command) {
+            case Command.Create create ->
+                create.mode().hasTtl() || create.first().sequence() > 0;
+            case Command.Multi multi -> multi.operations().stream().anyMatch(ReapIndex::mayBeCandidate);
+            case Command.MoveTenant _ -> true;
+            case Command.Delete _, Command.DeleteTree _, Command.SetData _, Command.Add _, Command.SetAcl _ -> false;
+            case Command.SetQuota _, Command.Check _, Command.CheckNotExists _, Command.ReadStat _ -> false;
+            case Command.ReadData _, Command.ReadChildren _, Command.OpenSession _, Command.AttachSession _ -> false;
+            case Command.CloseSession _, Command.Linger _, Command.JoinTenant _, Command.Reap _ -> false;
+            case Command.PublishConfig _, Command.RaiseFeatureLevel _, Command.ChangeAccess _, Command.Move _ -> false;
+            case Command.Barrier _ -> false;
         };
     }
 

@@ -61,7 +61,7 @@ public final class GrantReports {
                 state.accessOf(caller), session, state.access().version());
         Access strict = asked.access().ifReportedWereClosed();
         if (request instanceof Request.Write write) {
-            Operation operation = Operation.of(write.command().kind());
+            Operation operation = Operation.of(write.command());
             report(
                     asked,
                     operation,

@@ -117,24 +117,26 @@ final class RequestRules {
                     ? Reply.Rejection.badArguments(feature.notReached())
                     : Reply.Rejection.of(RejectionReason.UNIMPLEMENTED, feature.notReached());
         }
-        return switch (command.kind()) {
-            case MULTI -> checkMulti((Command.Multi) command);
-            case CREATE -> checkCreate((Command.Create) command);
-            case SET_DATA -> checkPathAndData(command.target(), ((Command.SetData) command).data());
-            case SET_ACL -> {
-                Reply.Rejection rejection = checkAcl(((Command.SetAcl) command).acl());
-                yield rejection == null ? checkPath(command.target()) : rejection;
+        return switch (command) {
+            case Command.Multi multi -> checkMulti(multi);
+            case Command.Create create -> checkCreate(create);
+            case Command.SetData set -> checkPathAndData(set.target(), set.data());
+            case Command.SetAcl set -> {
+                Reply.Rejection rejection = checkAcl(set.acl());
+                yield rejection == null ? checkPath(set.target()) : rejection;
             }
-            case DELETE, DELETE_TREE, ADD, SET_QUOTA -> checkPath(command.target());
-            case CHECK, CHECK_NOT_EXISTS, READ_STAT, READ_DATA, READ_CHILDREN -> checkPath(command.target());
-            case OPEN_SESSION, ATTACH_SESSION, CLOSE_SESSION, LINGER, JOIN_TENANT -> notOfClients(command);
-            case REAP, PUBLISH_CONFIG, RAISE_FEATURE_LEVEL, CHANGE_ACCESS, MOVE, MOVE_TENANT, BARRIER ->
-                notOfClients(command);
+            case Command.Delete _, Command.DeleteTree _, Command.Add _ -> checkPath(command.target());
+            case Command.SetQuota _, Command.Check _, Command.CheckNotExists _ -> checkPath(command.target());
+            case Command.ReadStat _, Command.ReadData _, Command.ReadChildren _ -> checkPath(command.target());
+            case Command.OpenSession _, Command.AttachSession _, Command.CloseSession _ -> notOfClients(command);
+            case Command.Linger _, Command.JoinTenant _, Command.Reap _ -> notOfClients(command);
+            case Command.PublishConfig _, Command.RaiseFeatureLevel _, Command.ChangeAccess _ -> notOfClients(command);
+            case Command.Move _, Command.MoveTenant _, Command.Barrier _ -> notOfClients(command);
         };
     }
 
     private static Reply.Rejection notOfClients(Command command) {
-        return Reply.Rejection.badArguments(command.kind().recordName() + " is not a client request");
+        return Reply.Rejection.badArguments(command.recordName() + " is not a client request");
     }
 
     private Reply.@Nullable Rejection checkMulti(Command.Multi multi) {

@@ -1,6 +1,6 @@
 package io.grove.server.request;
 
-import io.grove.command.CommandKind;
+import io.grove.command.Command;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -131,14 +131,10 @@ public enum Operation {
     }
 
     private static final Map<String, Operation> BY_LABEL = new HashMap<>();
-    private static final Map<String, Operation> BY_COMMAND = new HashMap<>();
 
     static {
         for (Operation operation : values()) {
             BY_LABEL.put(operation.label(), operation);
-        }
-        for (CommandKind command : CommandKind.values()) {
-            BY_COMMAND.put(command.recordName(), of(command));
         }
     }
 
@@ -155,31 +151,49 @@ public enum Operation {
     }
 
     /** The operation that proposes a command, or {@link #UNKNOWN} if none or several do. */
-    public static Operation of(CommandKind command) {
+    public static Operation of(Command command) {
         return switch (command) {
-            case CREATE -> CREATE;
-            case DELETE -> DELETE;
-            case SET_DATA -> SET;
-            case MULTI -> COMMIT;
-            case DELETE_TREE -> DELETE_TREE;
-            case ADD -> ADD;
-            case SET_ACL -> SET_ACL;
-            case SET_QUOTA -> SET_QUOTA;
-            case OPEN_SESSION -> OPEN_SESSION;
-            case ATTACH_SESSION -> ATTACH_SESSION;
-            case LINGER -> CLOSE_SESSION;
-            case RAISE_FEATURE_LEVEL -> FINISH_UPGRADE;
-            case CHANGE_ACCESS -> CHANGE_ACCESS;
-            case MOVE -> MOVE;
-            case MOVE_TENANT -> MOVE_TENANT;
-            case CHECK, CHECK_NOT_EXISTS, READ_STAT, READ_DATA, READ_CHILDREN, CLOSE_SESSION, JOIN_TENANT -> UNKNOWN;
-            case REAP, PUBLISH_CONFIG, BARRIER -> UNKNOWN;
+            case Command.Create _ -> CREATE;
+            case Command.Delete _ -> DELETE;
+            case Command.SetData _ -> SET;
+            case Command.Multi _ -> COMMIT;
+            case Command.DeleteTree _ -> DELETE_TREE;
+            case Command.Add _ -> ADD;
+            case Command.SetAcl _ -> SET_ACL;
+            case Command.SetQuota _ -> SET_QUOTA;
+            case Command.OpenSession _ -> OPEN_SESSION;
+            case Command.AttachSession _ -> ATTACH_SESSION;
+            case Command.Linger _ -> CLOSE_SESSION;
+            case Command.RaiseFeatureLevel _ -> FINISH_UPGRADE;
+            case Command.ChangeAccess _ -> CHANGE_ACCESS;
+            case Command.Move _ -> MOVE;
+            case Command.MoveTenant _ -> MOVE_TENANT;
+            case Command.Check _, Command.CheckNotExists _, Command.ReadStat _, Command.ReadData _ -> UNKNOWN;
+            case Command.ReadChildren _, Command.CloseSession _, Command.JoinTenant _, Command.Reap _ -> UNKNOWN;
+            case Command.PublishConfig _, Command.Barrier _ -> UNKNOWN;
         };
     }
 
-    /** The operation for a {@link CommandKind#recordName}, or {@link #UNKNOWN}. */
+    /** Like {@link #of}, for a rejected write of which the log has only the {@link Command#recordName}. */
     public static Operation ofCommand(String name) {
-        return BY_COMMAND.getOrDefault(name, UNKNOWN);
+        return switch (name) {
+            case "Create" -> CREATE;
+            case "Delete" -> DELETE;
+            case "SetData" -> SET;
+            case "Multi" -> COMMIT;
+            case "DeleteTree" -> DELETE_TREE;
+            case "Add" -> ADD;
+            case "SetAcl" -> SET_ACL;
+            case "SetQuota" -> SET_QUOTA;
+            case "OpenSession" -> OPEN_SESSION;
+            case "AttachSession" -> ATTACH_SESSION;
+            case "Linger" -> CLOSE_SESSION;
+            case "RaiseFeatureLevel" -> FINISH_UPGRADE;
+            case "ChangeAccess" -> CHANGE_ACCESS;
+            case "Move" -> MOVE;
+            case "MoveTenant" -> MOVE_TENANT;
+            default -> UNKNOWN;
+        };
     }
 
     /** Whether the operation changes the tree. On a session stream it then has a write number. */

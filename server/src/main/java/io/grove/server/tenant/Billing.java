@@ -187,14 +187,17 @@ public final class Billing {
             return;
         }
         long bytes = WRITTEN_BYTE_WEIGHT * part.encodedBytesMax();
-        int requests = switch (part.kind()) {
-            case READ_DATA -> requests(bytes + measure(part, Znode::dataLength), 0);
-            case READ_CHILDREN ->
+        int requests = switch (part) {
+            case Command.ReadData _ -> requests(bytes + measure(part, Znode::dataLength), 0);
+            case Command.ReadChildren _ ->
                 requests(bytes, measure(part, znode -> znode.children().size()));
-            case CREATE, DELETE, DELETE_TREE, SET_DATA, ADD, SET_ACL, SET_QUOTA, MULTI -> requests(bytes, 0);
-            case CHECK, CHECK_NOT_EXISTS, READ_STAT, REAP, PUBLISH_CONFIG, RAISE_FEATURE_LEVEL -> requests(bytes, 0);
-            case CHANGE_ACCESS, MOVE, MOVE_TENANT, BARRIER -> requests(bytes, 0);
-            case OPEN_SESSION, ATTACH_SESSION, CLOSE_SESSION, LINGER, JOIN_TENANT -> requests(bytes, 0);
+            case Command.Create _, Command.Delete _, Command.DeleteTree _, Command.SetData _ -> requests(bytes, 0);
+            case Command.Add _, Command.SetAcl _, Command.SetQuota _, Command.Multi _ -> requests(bytes, 0);
+            case Command.Check _, Command.CheckNotExists _, Command.ReadStat _ -> requests(bytes, 0);
+            case Command.OpenSession _, Command.AttachSession _, Command.CloseSession _ -> requests(bytes, 0);
+            case Command.Linger _, Command.JoinTenant _, Command.Reap _, Command.PublishConfig _ -> requests(bytes, 0);
+            case Command.RaiseFeatureLevel _, Command.ChangeAccess _, Command.Move _ -> requests(bytes, 0);
+            case Command.MoveTenant _, Command.Barrier _ -> requests(bytes, 0);
         };
         add(tenant, requests);
     }

@@ -53,18 +53,16 @@ final class FreeDeletions {
     }
 
     private static boolean deletes(Command operation, Znode znode, int deletedChildren) {
-        return switch (operation.kind()) {
-            case DELETE ->
-                ((Command.Delete) operation).expected().isMetBy(znode)
-                        && znode.children().size() == deletedChildren;
-            case DELETE_TREE -> {
-                Command.DeleteTree all = (Command.DeleteTree) operation;
-                yield all.expected().isMetBy(znode) && znode.descendants() < all.limit();
-            }
-            case CREATE, SET_DATA, ADD, SET_ACL, SET_QUOTA, MULTI -> false;
-            case CHECK, CHECK_NOT_EXISTS, READ_STAT, READ_DATA, READ_CHILDREN -> false;
-            case OPEN_SESSION, ATTACH_SESSION, CLOSE_SESSION, LINGER, JOIN_TENANT -> false;
-            case REAP, PUBLISH_CONFIG, RAISE_FEATURE_LEVEL, CHANGE_ACCESS, MOVE, MOVE_TENANT, BARRIER -> false;
+        return switch (operation) {
+            case Command.Delete delete ->
+                delete.expected().isMetBy(znode) && znode.children().size() == deletedChildren;
+            case Command.DeleteTree all -> all.expected().isMetBy(znode) && znode.descendants() < all.limit();
+            case Command.Create _, Command.SetData _, Command.Add _, Command.SetAcl _, Command.SetQuota _ -> false;
+            case Command.Multi _, Command.Check _, Command.CheckNotExists _, Command.ReadStat _ -> false;
+            case Command.ReadData _, Command.ReadChildren _, Command.OpenSession _, Command.AttachSession _ -> false;
+            case Command.CloseSession _, Command.Linger _, Command.JoinTenant _, Command.Reap _ -> false;
+            case Command.PublishConfig _, Command.RaiseFeatureLevel _, Command.ChangeAccess _, Command.Move _ -> false;
+            case Command.MoveTenant _, Command.Barrier _ -> false;
         };
     }
 }

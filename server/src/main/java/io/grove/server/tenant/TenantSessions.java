@@ -2,7 +2,6 @@ package io.grove.server.tenant;
 
 import io.grove.access.Tenant;
 import io.grove.command.Command;
-import io.grove.command.CommandKind;
 import io.grove.machine.MachineState;
 import io.grove.machine.TenantCopy;
 import io.grove.server.request.Overload;
@@ -12,10 +11,8 @@ import io.grove.server.state.LocalState;
 import io.grove.server.write.InternalSession;
 import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -34,12 +31,13 @@ public final class TenantSessions {
     /** A tenant's session count may not exceed this multiple of the ensemble's free session slots. */
     private static final int TIMES_FREE_MAX = 4;
 
-    /** The operations of a multi that change nothing. */
-    private static final Set<CommandKind> READS = EnumSet.range(CommandKind.CHECK, CommandKind.READ_CHILDREN);
-
-    /** The reads whose results a session stores. */
-    private static final Set<CommandKind> CONTENT_READS =
-            EnumSet.of(CommandKind.READ_STAT, CommandKind.READ_DATA, CommandKind.READ_CHILDREN);
+    /** How a command uses the znode that it names. */
+    private enum Use {
+        CHANGES,
+        /** The session stores what the command reads. */
+        READS,
+        CHECKS
+    }
 
     private final LocalState state;
     private final InternalSession internal;
@@ -84,17 +82,33 @@ public final class TenantSessions {
         Tenant read = null;
         for (Command part : write instanceof Command.Multi multi ? multi.operations() : List.of(write)) {
             Tenant tenant = current.access().tenantAt(part.target());
-            if (tenant != null && !READS.contains(part.kind())) {
+            if (tenant == null) {
+                continue;
+            }
+            Use use = use(part);
+            if (use == Use.CHANGES) {
                 return tenant;
             }
             if (read == null
-                    && tenant != null
-                    && CONTENT_READS.contains(part.kind())
+                    && use == Use.READS
                     && tenant.equals(current.accessOf(caller).homeTenant())) {
                 read = tenant;
             }
         }
         return read;
+    }
+
+    private static Use use(Command command) {
+        return switch (command) {
+            case Command.Check _, Command.CheckNotExists _ -> Use.CHECKS;
+            case Command.ReadStat _, Command.ReadData _, Command.ReadChildren _ -> Use.READS;
+            case Command.Create _, Command.Delete _, Command.DeleteTree _, Command.SetData _ -> Use.CHANGES;
+            case Command.Add _, Command.SetAcl _, Command.SetQuota _, Command.Multi _ -> Use.CHANGES;
+            case Command.OpenSession _, Command.AttachSession _, Command.CloseSession _ -> Use.CHANGES;
+            case Command.Linger _, Command.JoinTenant _, Command.Reap _, Command.PublishConfig _ -> Use.CHANGES;
+            case Command.RaiseFeatureLevel _, Command.ChangeAccess _, Command.Move _ -> Use.CHANGES;
+            case Command.MoveTenant _, Command.Barrier _ -> Use.CHANGES;
+        };
     }
 
     /**

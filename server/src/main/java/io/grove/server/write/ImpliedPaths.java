@@ -41,21 +41,22 @@ final class ImpliedPaths {
 
     /** An upper bound, in any state, on the memory for the paths that a command changes without naming them. */
     static long bytesMax(Command command) {
-        return switch (command.kind()) {
-            case MULTI ->
-                ((Command.Multi) command)
-                        .operations().stream().mapToLong(ImpliedPaths::bytesMax).sum();
-            case DELETE_TREE -> ((Command.DeleteTree) command).limit() > 1 ? UNKNOWN_BYTES : 0;
-            case CREATE -> {
-                String path = command.target();
-                yield ((Command.Create) command).parents() == Command.CreateParents.NO
+        return switch (command) {
+            case Command.Multi multi ->
+                multi.operations().stream().mapToLong(ImpliedPaths::bytesMax).sum();
+            case Command.DeleteTree delete -> delete.limit() > 1 ? UNKNOWN_BYTES : 0;
+            case Command.Create create -> {
+                String path = create.path();
+                yield create.parents() == Command.CreateParents.NO
                         ? 0
                         : path.chars().filter(next -> next == '/').count() * changeBytes(path.length());
             }
-            case DELETE, SET_DATA, ADD, SET_ACL, SET_QUOTA -> 0;
-            case CHECK, CHECK_NOT_EXISTS, READ_STAT, READ_DATA, READ_CHILDREN -> 0;
-            case OPEN_SESSION, ATTACH_SESSION, CLOSE_SESSION, LINGER, JOIN_TENANT -> 0;
-            case REAP, PUBLISH_CONFIG, RAISE_FEATURE_LEVEL, CHANGE_ACCESS, MOVE, MOVE_TENANT, BARRIER -> 0;
+            case Command.Delete _, Command.SetData _, Command.Add _, Command.SetAcl _, Command.SetQuota _ -> 0;
+            case Command.Check _, Command.CheckNotExists _, Command.ReadStat _, Command.ReadData _ -> 0;
+            case Command.ReadChildren _, Command.OpenSession _, Command.AttachSession _, Command.CloseSession _ -> 0;
+            case Command.Linger _, Command.JoinTenant _, Command.Reap _, Command.PublishConfig _ -> 0;
+            case Command.RaiseFeatureLevel _, Command.ChangeAccess _, Command.Move _, Command.MoveTenant _ -> 0;
+            case Command.Barrier _ -> 0;
         };
     }
 

@@ -63,24 +63,24 @@ final class UsedNumbers {
     }
 
     private static boolean canReturn(Command command, Result result) {
-        return switch (command.kind()) {
-            case CREATE ->
-                result instanceof Result.Created created && created.path().startsWith(command.target());
-            case DELETE -> result instanceof Result.Deleted;
-            case DELETE_TREE -> result instanceof Result.TreeDeleted;
-            case SET_DATA -> result instanceof Result.DataSet;
-            case ADD -> result instanceof Result.Added;
-            case SET_ACL -> result instanceof Result.AclSet;
-            case SET_QUOTA -> result instanceof Result.Accepted;
-            case CHECK, CHECK_NOT_EXISTS -> result instanceof Result.Checked;
-            case READ_STAT -> result instanceof Result.StatRead;
-            case READ_DATA -> result instanceof Result.DataRead;
-            case READ_CHILDREN -> result instanceof Result.ChildrenRead;
-            case MULTI ->
-                result instanceof Result.Committed committed
-                        && canReturn(((Command.Multi) command).operations(), committed.results());
-            case OPEN_SESSION, ATTACH_SESSION, CLOSE_SESSION, LINGER, JOIN_TENANT -> false;
-            case REAP, PUBLISH_CONFIG, RAISE_FEATURE_LEVEL, CHANGE_ACCESS, MOVE, MOVE_TENANT, BARRIER -> false;
+        return switch (command) {
+            case Command.Create create ->
+                result instanceof Result.Created created && created.path().startsWith(create.path());
+            case Command.Delete _ -> result instanceof Result.Deleted;
+            case Command.DeleteTree _ -> result instanceof Result.TreeDeleted;
+            case Command.SetData _ -> result instanceof Result.DataSet;
+            case Command.Add _ -> result instanceof Result.Added;
+            case Command.SetAcl _ -> result instanceof Result.AclSet;
+            case Command.SetQuota _ -> result instanceof Result.Accepted;
+            case Command.Check _, Command.CheckNotExists _ -> result instanceof Result.Checked;
+            case Command.ReadStat _ -> result instanceof Result.StatRead;
+            case Command.ReadData _ -> result instanceof Result.DataRead;
+            case Command.ReadChildren _ -> result instanceof Result.ChildrenRead;
+            case Command.Multi multi ->
+                result instanceof Result.Committed committed && canReturn(multi.operations(), committed.results());
+            case Command.OpenSession _, Command.AttachSession _, Command.CloseSession _, Command.Linger _ -> false;
+            case Command.JoinTenant _, Command.Reap _, Command.PublishConfig _, Command.RaiseFeatureLevel _ -> false;
+            case Command.ChangeAccess _, Command.Move _, Command.MoveTenant _, Command.Barrier _ -> false;
         };
     }
 

@@ -160,7 +160,7 @@ class DeniedWritesTest {
                 .filter(record -> record.zxid() > before.zxid())
                 .toList();
         assertThat(audit).singleElement().satisfies(record -> {
-            assertThat(record.operation()).isEqualTo(Operation.of(write.kind()).label());
+            assertThat(record.operation()).isEqualTo(Operation.of(write).label());
             assertThat(record.outcome()).isEqualTo(failure.code().name());
             assertThat(String.join("", record.paths())).isEqualTo(failure.path());
             assertThat(record.detail()).isEqualTo(original.explanation().text());

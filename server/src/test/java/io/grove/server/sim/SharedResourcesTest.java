@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.access.Tenant.Limits;
 import io.grove.command.Command;
-import io.grove.command.CommandKind;
 import io.grove.command.Expected;
 import io.grove.server.audit.AuditLog;
 import io.grove.server.config.GroveConfig;
@@ -84,8 +83,7 @@ class SharedResourcesTest {
         next.close(0);
         ensemble.time.advance(500);
 
-        assertThat(loggedAfter(before))
-                .containsExactly(CommandKind.OPEN_SESSION, CommandKind.ATTACH_SESSION, CommandKind.CLOSE_SESSION);
+        assertThat(loggedAfter(before)).containsExactly("OpenSession", "AttachSession", "CloseSession");
     }
 
     @Test
@@ -105,7 +103,7 @@ class SharedResourcesTest {
                         reply instanceof Reply.Rejection rejection && rejection.reason() == RejectionReason.OVERLOADED)
                 .count();
         assertThat(rejected).isGreaterThan(10);
-        assertThat(loggedAfter(before)).filteredOn(CommandKind.BARRIER::equals).hasSize((int) rejected);
+        assertThat(loggedAfter(before)).filteredOn("Barrier"::equals).hasSize((int) rejected);
 
         before = ensemble.oracle.zxid();
         List<CompletableFuture<ServerResponse>> calls = IntStream.range(0, 20)
@@ -190,9 +188,9 @@ class SharedResourcesTest {
         tenants.apply(SimTenants.edits("a", OWNER.identities().get(0), limits));
     }
 
-    private List<CommandKind> loggedAfter(long zxid) {
+    private List<String> loggedAfter(long zxid) {
         return LongStream.rangeClosed(zxid + 1, ensemble.oracle.zxid())
-                .mapToObj(next -> ensemble.oracle.at(next).envelope().command().kind())
+                .mapToObj(next -> ensemble.oracle.at(next).envelope().command().recordName())
                 .toList();
     }
 

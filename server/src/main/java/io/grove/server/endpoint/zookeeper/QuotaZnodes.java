@@ -65,14 +65,16 @@ public final class QuotaZnodes {
     }
 
     private static Command.@Nullable SetQuota meant(Command command) {
-        return switch (command.kind()) {
-            case CREATE -> quota(command.target(), ((Command.Create) command).data());
-            case SET_DATA -> quota(command.target(), ((Command.SetData) command).data());
-            case DELETE -> quota(command.target(), null);
-            case DELETE_TREE, ADD, SET_ACL, SET_QUOTA, MULTI -> null;
-            case CHECK, CHECK_NOT_EXISTS, READ_STAT, READ_DATA, READ_CHILDREN -> null;
-            case OPEN_SESSION, ATTACH_SESSION, CLOSE_SESSION, LINGER, JOIN_TENANT -> null;
-            case REAP, PUBLISH_CONFIG, RAISE_FEATURE_LEVEL, CHANGE_ACCESS, MOVE, MOVE_TENANT, BARRIER -> null;
+        return switch (command) {
+            case Command.Create create -> quota(create.target(), create.data());
+            case Command.SetData set -> quota(set.target(), set.data());
+            case Command.Delete delete -> quota(delete.target(), null);
+            case Command.DeleteTree _, Command.Add _, Command.SetAcl _, Command.SetQuota _, Command.Multi _ -> null;
+            case Command.Check _, Command.CheckNotExists _, Command.ReadStat _, Command.ReadData _ -> null;
+            case Command.ReadChildren _, Command.OpenSession _, Command.AttachSession _, Command.CloseSession _ -> null;
+            case Command.Linger _, Command.JoinTenant _, Command.Reap _, Command.PublishConfig _ -> null;
+            case Command.RaiseFeatureLevel _, Command.ChangeAccess _, Command.Move _, Command.MoveTenant _ -> null;
+            case Command.Barrier _ -> null;
         };
     }
 

@@ -59,12 +59,14 @@ final class WriteMapping {
     }
 
     private static String dataPath(Command command) {
-        return switch (command.kind()) {
-            case CREATE, SET_DATA -> command.target();
-            case DELETE, DELETE_TREE, ADD, SET_ACL, SET_QUOTA, MULTI -> "";
-            case CHECK, CHECK_NOT_EXISTS, READ_STAT, READ_DATA, READ_CHILDREN -> "";
-            case OPEN_SESSION, ATTACH_SESSION, CLOSE_SESSION, LINGER, JOIN_TENANT -> "";
-            case REAP, PUBLISH_CONFIG, RAISE_FEATURE_LEVEL, CHANGE_ACCESS, MOVE, MOVE_TENANT, BARRIER -> "";
+        return switch (command) {
+            case Command.Create _, Command.SetData _ -> command.target();
+            case Command.Delete _, Command.DeleteTree _, Command.Add _, Command.SetAcl _, Command.SetQuota _ -> "";
+            case Command.Multi _, Command.Check _, Command.CheckNotExists _, Command.ReadStat _ -> "";
+            case Command.ReadData _, Command.ReadChildren _, Command.OpenSession _, Command.AttachSession _ -> "";
+            case Command.CloseSession _, Command.Linger _, Command.JoinTenant _, Command.Reap _ -> "";
+            case Command.PublishConfig _, Command.RaiseFeatureLevel _, Command.ChangeAccess _, Command.Move _ -> "";
+            case Command.MoveTenant _, Command.Barrier _ -> "";
         };
     }
 
