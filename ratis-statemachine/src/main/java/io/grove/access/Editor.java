@@ -38,10 +38,7 @@ final class Editor {
 
     AccessTable apply(List<AccessEdit> edits, long version) throws EditRejectedException {
         for (index = 0; index < edits.size(); index++) {
-            AccessEdit edit = edits.get(index);
-            if (!applyToUsers(edit) && !applyToRoles(edit) && !applyToTenants(edit, version)) {
-                setMode((AccessEdit.SetMode) edit);
-            }
+            apply(edits.get(index), version);
         }
         unbindRemoved();
         index = Math.max(0, edits.size() - 1);
@@ -49,26 +46,46 @@ final class Editor {
         return new AccessTable(version, users, roles, paths, tenants);
     }
 
-    private boolean applyToTenants(AccessEdit edit, long version) throws EditRejectedException {
-        if (edit instanceof AccessEdit.SetTenant set) {
-            Tenant tenant = set.tenant();
-            Tenant old = tenants.get(tenant.name());
-            if (old != null && !old.root().equals(tenant.root())) {
-                throw new EditRejectedException(
-                        Kind.EXISTS, index, "the tenant " + old.name() + " exists, with the root " + old.root());
+    private void apply(AccessEdit edit, long version) throws EditRejectedException {
+        switch (edit) {
+            case AccessEdit.AddUser(String user) -> addUser(user);
+            case AccessEdit.RemoveUser(String user) -> removeUser(user);
+            case AccessEdit.AddSecret(String user, Secret secret) -> addSecret(user, secret);
+            case AccessEdit.RemoveSecret(String user, String id) -> removeSecret(user, id);
+            case AccessEdit.AddRole(String name) ->
+                roles = roles.containsKey(name) ? roles : roles.plus(name, Role.EMPTY);
+            case AccessEdit.RemoveRole(String name) -> {
+                role(name);
+                roles = roles.minus(name);
             }
-            // The zxid at which the tenant was added. An edit that is loaded from a snapshot carries the original
-            // value.
-            long since = old != null ? old.sinceZxid() : tenant.sinceZxid() != 0 ? tenant.sinceZxid() : version;
-            tenants = tenants.plus(tenant.name(), (old == null ? tenant : changed(old, tenant)).since(since));
-        } else if (edit instanceof AccessEdit.RemoveTenant remove) {
-            require(tenants.containsKey(remove.tenant()), Kind.MISSING, "there is no tenant " + remove.tenant());
-            requireServed(Objects.requireNonNull(tenants.get(remove.tenant())));
-            tenants = tenants.minus(remove.tenant());
-        } else {
-            return false;
+            case AccessEdit.SetGrant grant -> setGrant(grant);
+            case AccessEdit.Bind(String name, Identity member) -> bind(name, member);
+            case AccessEdit.Unbind(String name, Identity member) -> unbind(name, member);
+            case AccessEdit.SetDuties(String name, int duties) -> {
+                Role role = role(name);
+                roles = roles.plus(name, new Role(role.members(), role.grants(), duties));
+            }
+            case AccessEdit.SetMode set -> setMode(set);
+            case AccessEdit.SetTenant(Tenant tenant) -> setTenant(tenant, version);
+            case AccessEdit.RemoveTenant(String name) -> removeTenant(name);
         }
-        return true;
+    }
+
+    private void setTenant(Tenant tenant, long version) throws EditRejectedException {
+        Tenant old = tenants.get(tenant.name());
+        if (old != null && !old.root().equals(tenant.root())) {
+            throw new EditRejectedException(
+                    Kind.EXISTS, index, "the tenant " + old.name() + " exists, with the root " + old.root());
+        }
+        // The zxid at which the tenant was added. An edit that is loaded from a snapshot carries the original value.
+        long since = old != null ? old.sinceZxid() : tenant.sinceZxid() != 0 ? tenant.sinceZxid() : version;
+        tenants = tenants.plus(tenant.name(), (old == null ? tenant : changed(old, tenant)).since(since));
+    }
+
+    private void removeTenant(String name) throws EditRejectedException {
+        require(tenants.containsKey(name), Kind.MISSING, "there is no tenant " + name);
+        requireServed(Objects.requireNonNull(tenants.get(name)));
+        tenants = tenants.minus(name);
     }
 
     /**
@@ -127,28 +144,18 @@ final class Editor {
         }
     }
 
-    private boolean applyToUsers(AccessEdit edit) throws EditRejectedException {
-        if (edit instanceof AccessEdit.AddUser add) {
-            require(!users.containsKey(add.user()), Kind.EXISTS, "the user " + add.user() + " already exists");
-            if (removed.contains(new Identity(Identity.USER, add.user()))) {
-                unbindRemoved();
-            }
-            users = users.plus(add.user(), List.of());
-        } else if (edit instanceof AccessEdit.RemoveUser remove) {
-            secretsOf(remove.user());
-            users = users.minus(remove.user());
-            removed.add(new Identity(Identity.USER, remove.user()));
-        } else if (edit instanceof AccessEdit.AddSecret add) {
-            addSecret(add.user(), add.secret());
-        } else if (edit instanceof AccessEdit.RemoveSecret remove) {
-            List<Secret> secrets = new ArrayList<>(secretsOf(remove.user()));
-            boolean existed = secrets.removeIf(secret -> secret.id().equals(remove.id()));
-            require(existed, Kind.MISSING, "the user " + remove.user() + " has no secret " + remove.id());
-            users = users.plus(remove.user(), List.copyOf(secrets));
-        } else {
-            return false;
+    private void addUser(String user) throws EditRejectedException {
+        require(!users.containsKey(user), Kind.EXISTS, "the user " + user + " already exists");
+        if (removed.contains(new Identity(Identity.USER, user))) {
+            unbindRemoved();
         }
-        return true;
+        users = users.plus(user, List.of());
+    }
+
+    private void removeUser(String user) throws EditRejectedException {
+        secretsOf(user);
+        users = users.minus(user);
+        removed.add(new Identity(Identity.USER, user));
     }
 
     private void addSecret(String user, Secret secret) throws EditRejectedException {
@@ -165,34 +172,28 @@ final class Editor {
         users = users.plus(user, List.copyOf(secrets));
     }
 
-    private boolean applyToRoles(AccessEdit edit) throws EditRejectedException {
-        if (edit instanceof AccessEdit.AddRole add) {
-            roles = roles.containsKey(add.role()) ? roles : roles.plus(add.role(), Role.EMPTY);
-        } else if (edit instanceof AccessEdit.RemoveRole remove) {
-            role(remove.role());
-            roles = roles.minus(remove.role());
-        } else if (edit instanceof AccessEdit.SetGrant grant) {
-            setGrant(grant);
-        } else if (edit instanceof AccessEdit.Bind bind) {
-            Role role = role(bind.role());
-            if (bind.member().scheme().equals(Identity.USER)) {
-                secretsOf(bind.member().id());
-            }
-            roles = roles.plus(bind.role(), role.withMembers(role.members().plus(bind.member(), true)));
-        } else if (edit instanceof AccessEdit.Unbind unbind) {
-            Role role = role(unbind.role());
-            require(
-                    role.members().containsKey(unbind.member()),
-                    Kind.MISSING,
-                    unbind.member().masked() + " is not a member of the role " + unbind.role());
-            roles = roles.plus(unbind.role(), role.withMembers(role.members().minus(unbind.member())));
-        } else if (edit instanceof AccessEdit.SetDuties set) {
-            Role role = role(set.role());
-            roles = roles.plus(set.role(), new Role(role.members(), role.grants(), set.duties()));
-        } else {
-            return false;
+    private void removeSecret(String user, String id) throws EditRejectedException {
+        List<Secret> secrets = new ArrayList<>(secretsOf(user));
+        boolean existed = secrets.removeIf(secret -> secret.id().equals(id));
+        require(existed, Kind.MISSING, "the user " + user + " has no secret " + id);
+        users = users.plus(user, List.copyOf(secrets));
+    }
+
+    private void bind(String name, Identity member) throws EditRejectedException {
+        Role role = role(name);
+        if (member.scheme().equals(Identity.USER)) {
+            secretsOf(member.id());
         }
-        return true;
+        roles = roles.plus(name, role.withMembers(role.members().plus(member, true)));
+    }
+
+    private void unbind(String name, Identity member) throws EditRejectedException {
+        Role role = role(name);
+        require(
+                role.members().containsKey(member),
+                Kind.MISSING,
+                member.masked() + " is not a member of the role " + name);
+        roles = roles.plus(name, role.withMembers(role.members().minus(member)));
     }
 
     private void setGrant(AccessEdit.SetGrant grant) throws EditRejectedException {

@@ -99,20 +99,21 @@ public final class MoveCodec {
 
     private static MoveEditEntry encode(MoveEdit edit) {
         MoveEditEntry.Builder entry = MoveEditEntry.newBuilder();
-        if (edit instanceof MoveEdit.PutZnode put) {
-            entry.setPutZnode(znode(put));
-        } else if (edit instanceof MoveEdit.RemoveZnode remove) {
-            entry.setRemoveZnode(remove.path().value());
-        } else if (edit instanceof MoveEdit.PutSession put) {
-            entry.setPutSession(MovedSessionEntry.newBuilder()
-                    .setSessionId(put.id().value())
-                    .setTimeoutMs(put.timeoutMs())
-                    .setSecretHash(Strict.bytes(put.secretHash())));
-        } else if (edit instanceof MoveEdit.RemoveSession remove) {
-            entry.setRemoveSession(remove.id().value());
-        } else if (edit instanceof MoveEdit.PutQuota put) {
-            entry.setSetQuota(
-                    SetQuotaEntry.newBuilder().setPath(put.path().value()).setQuota(AccessCodec.encode(put.quota())));
+        switch (edit) {
+            case MoveEdit.PutZnode put -> entry.setPutZnode(znode(put));
+            case MoveEdit.RemoveZnode remove ->
+                entry.setRemoveZnode(remove.path().value());
+            case MoveEdit.PutSession put ->
+                entry.setPutSession(MovedSessionEntry.newBuilder()
+                        .setSessionId(put.id().value())
+                        .setTimeoutMs(put.timeoutMs())
+                        .setSecretHash(Strict.bytes(put.secretHash())));
+            case MoveEdit.RemoveSession remove ->
+                entry.setRemoveSession(remove.id().value());
+            case MoveEdit.PutQuota put ->
+                entry.setSetQuota(SetQuotaEntry.newBuilder()
+                        .setPath(put.path().value())
+                        .setQuota(AccessCodec.encode(put.quota())));
         }
         return entry.build();
     }

@@ -67,32 +67,34 @@ final class PolicyCodec {
 
     static AccessEditEntry.Builder encode(AccessEdit edit) {
         AccessEditEntry.Builder entry = AccessEditEntry.newBuilder();
-        if (edit instanceof AccessEdit.AddUser add) {
-            return entry.setAddUser(add.user());
-        }
-        if (edit instanceof AccessEdit.RemoveUser remove) {
-            return entry.setRemoveUser(remove.user());
-        }
-        if (edit instanceof AccessEdit.AddSecret add) {
-            return entry.setAddSecret(AddSecretEntry.newBuilder()
-                    .setUser(add.user())
-                    .setHash(add.secret().hash())
-                    .setCreatedMs(add.secret().createdMs()));
-        }
-        if (edit instanceof AccessEdit.RemoveSecret remove) {
-            return entry.setRemoveSecret(
-                    RemoveSecretEntry.newBuilder().setUser(remove.user()).setId(remove.id()));
-        }
-        if (edit instanceof AccessEdit.SetMode set) {
-            return entry.setSetMode(
-                    SetModeEntry.newBuilder().setPath(set.path().value()).setMode(encode(set.mode())));
-        }
-        if (edit instanceof AccessEdit.SetTenant set) {
-            return entry.setSetTenant(encode(set.tenant()));
-        }
-        return edit instanceof AccessEdit.RemoveTenant remove
-                ? entry.setRemoveTenant(remove.tenant())
-                : encodeOfRole(edit, entry);
+        return switch (edit) {
+            case AccessEdit.AddUser(String user) -> entry.setAddUser(user);
+            case AccessEdit.RemoveUser(String user) -> entry.setRemoveUser(user);
+            case AccessEdit.AddSecret add ->
+                entry.setAddSecret(AddSecretEntry.newBuilder()
+                        .setUser(add.user())
+                        .setHash(add.secret().hash())
+                        .setCreatedMs(add.secret().createdMs()));
+            case AccessEdit.RemoveSecret(String user, String id) ->
+                entry.setRemoveSecret(
+                        RemoveSecretEntry.newBuilder().setUser(user).setId(id));
+            case AccessEdit.AddRole(String role) -> entry.setAddRole(role);
+            case AccessEdit.RemoveRole(String role) -> entry.setRemoveRole(role);
+            case AccessEdit.SetGrant grant ->
+                entry.setSetGrant(SetGrantEntry.newBuilder()
+                        .setRole(grant.role())
+                        .setPath(grant.path().value())
+                        .setPermissions(grant.permissions()));
+            case AccessEdit.Bind bind -> entry.setBind(binding(bind.role(), bind.member()));
+            case AccessEdit.Unbind unbind -> entry.setUnbind(binding(unbind.role(), unbind.member()));
+            case AccessEdit.SetDuties(String role, int duties) ->
+                entry.setSetDuties(SetDutiesEntry.newBuilder().setRole(role).setDuties(duties));
+            case AccessEdit.SetMode set ->
+                entry.setSetMode(
+                        SetModeEntry.newBuilder().setPath(set.path().value()).setMode(encode(set.mode())));
+            case AccessEdit.SetTenant set -> entry.setSetTenant(encode(set.tenant()));
+            case AccessEdit.RemoveTenant(String tenant) -> entry.setRemoveTenant(tenant);
+        };
     }
 
     private static TenantEntry.Builder encode(Tenant tenant) {
@@ -142,30 +144,6 @@ final class PolicyCodec {
         }
         return new MoveState(
                 MoveState.Phase.valueOf(entry.getPhase()), entry.getMark(), entry.getDestination(), entry.getLeaseMs());
-    }
-
-    private static AccessEditEntry.Builder encodeOfRole(AccessEdit edit, AccessEditEntry.Builder entry) {
-        if (edit instanceof AccessEdit.AddRole add) {
-            return entry.setAddRole(add.role());
-        }
-        if (edit instanceof AccessEdit.RemoveRole remove) {
-            return entry.setRemoveRole(remove.role());
-        }
-        if (edit instanceof AccessEdit.SetGrant grant) {
-            return entry.setSetGrant(SetGrantEntry.newBuilder()
-                    .setRole(grant.role())
-                    .setPath(grant.path().value())
-                    .setPermissions(grant.permissions()));
-        }
-        if (edit instanceof AccessEdit.Bind bind) {
-            return entry.setBind(binding(bind.role(), bind.member()));
-        }
-        if (edit instanceof AccessEdit.Unbind unbind) {
-            return entry.setUnbind(binding(unbind.role(), unbind.member()));
-        }
-        AccessEdit.SetDuties set = (AccessEdit.SetDuties) edit;
-        return entry.setSetDuties(
-                SetDutiesEntry.newBuilder().setRole(set.role()).setDuties(set.duties()));
     }
 
     private static BindingEntry.Builder binding(String role, Identity member) {

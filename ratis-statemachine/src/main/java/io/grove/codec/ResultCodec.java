@@ -26,51 +26,44 @@ final class ResultCodec {
 
     static ResultRecord encode(Result result) {
         ResultRecord.Builder message = ResultRecord.newBuilder();
-        if (result instanceof Result.Created created) {
-            message.setCreated(CreatedRecord.newBuilder()
-                    .setPath(created.path())
-                    .setStat(StatCodec.encode(created.stat()))
-                    .setOutcome(encode(created.outcome())));
-        } else if (result instanceof Result.Deleted) {
-            message.setDeleted(DeletedRecord.getDefaultInstance());
-        } else if (result instanceof Result.DataSet set) {
-            message.setDataSet(DataSetRecord.newBuilder().setStat(StatCodec.encode(set.stat())));
-        } else if (result instanceof Result.Checked) {
-            message.setChecked(CheckedRecord.getDefaultInstance());
-        } else if (result instanceof Result.Committed committed) {
-            CommittedRecord.Builder results = CommittedRecord.newBuilder();
-            committed.results().forEach(each -> results.addResults(encode(each)));
-            message.setCommitted(results);
-        } else if (result instanceof Result.SessionAttached attached) {
-            message.setSessionAttached(SessionAttachedRecord.newBuilder()
-                    .setSessionId(attached.sessionId().value())
-                    .setAttachEpoch(attached.attachEpoch())
-                    .setTimeoutMs(attached.timeoutMs())
-                    .setLastWriteNumber(attached.lastWriteNumber()));
-        } else if (result instanceof Result.Done) {
-            message.setDone(DoneRecord.getDefaultInstance());
-        } else if (result instanceof Result.Failure failure) {
-            message.setFailure(encode(failure));
-        } else {
-            encodeMore(result, message);
-        }
-        return message.build();
-    }
-
-    private static void encodeMore(Result result, ResultRecord.Builder message) {
-        if (result instanceof Result.TreeDeleted deleted) {
-            message.setTreeDeleted(TreeDeletedRecord.newBuilder().setCount(deleted.count()));
-        } else if (result instanceof Result.AclSet aclSet) {
-            message.setAclSet(AclSetRecord.newBuilder().setStat(StatCodec.encode(aclSet.stat())));
-        } else if (result instanceof Result.Added added) {
-            message.setAdded(AddedRecord.newBuilder().setValue(added.value()).setStat(StatCodec.encode(added.stat())));
-        } else if (result instanceof Result.Accepted) {
+        switch (result) {
+            case Result.Created created ->
+                message.setCreated(CreatedRecord.newBuilder()
+                        .setPath(created.path())
+                        .setStat(StatCodec.encode(created.stat()))
+                        .setOutcome(encode(created.outcome())));
+            case Result.Deleted _ -> message.setDeleted(DeletedRecord.getDefaultInstance());
+            case Result.TreeDeleted(int count) ->
+                message.setTreeDeleted(TreeDeletedRecord.newBuilder().setCount(count));
+            case Result.DataSet set ->
+                message.setDataSet(DataSetRecord.newBuilder().setStat(StatCodec.encode(set.stat())));
+            case Result.Added added ->
+                message.setAdded(
+                        AddedRecord.newBuilder().setValue(added.value()).setStat(StatCodec.encode(added.stat())));
+            case Result.AclSet set ->
+                message.setAclSet(AclSetRecord.newBuilder().setStat(StatCodec.encode(set.stat())));
             // Every Accepted result is stored as QuotaSetRecord, named after SetQuota, the first write that had this
             // result.
-            message.setQuotaSet(QuotaSetRecord.getDefaultInstance());
-        } else {
-            message.mergeFrom(ReadResultCodec.encode(result));
+            case Result.Accepted _ -> message.setQuotaSet(QuotaSetRecord.getDefaultInstance());
+            case Result.Checked _ -> message.setChecked(CheckedRecord.getDefaultInstance());
+            case Result.StatRead read -> message.setStatRead(ReadResultCodec.encode(read));
+            case Result.DataRead read -> message.setDataRead(ReadResultCodec.encode(read));
+            case Result.ChildrenRead read -> message.setChildrenRead(ReadResultCodec.encode(read));
+            case Result.Committed committed -> {
+                CommittedRecord.Builder results = CommittedRecord.newBuilder();
+                committed.results().forEach(each -> results.addResults(encode(each)));
+                message.setCommitted(results);
+            }
+            case Result.SessionAttached attached ->
+                message.setSessionAttached(SessionAttachedRecord.newBuilder()
+                        .setSessionId(attached.sessionId().value())
+                        .setAttachEpoch(attached.attachEpoch())
+                        .setTimeoutMs(attached.timeoutMs())
+                        .setLastWriteNumber(attached.lastWriteNumber()));
+            case Result.Done _ -> message.setDone(DoneRecord.getDefaultInstance());
+            case Result.Failure failure -> message.setFailure(encode(failure));
         }
+        return message.build();
     }
 
     static Result decode(ResultRecord message) throws FormatException {

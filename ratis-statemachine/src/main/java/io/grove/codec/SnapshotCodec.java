@@ -23,38 +23,35 @@ public final class SnapshotCodec {
     /** The bytes of one item. */
     public static byte[] encode(SnapshotItem item) {
         SnapshotItemRecord.Builder message = SnapshotItemRecord.newBuilder();
-        if (item instanceof SnapshotItem.OfZnode znode) {
-            message.setZnode(encode(znode));
-        } else if (item instanceof SnapshotItem.OfSession session) {
-            message.setSession(encode(session));
-        } else if (item instanceof SnapshotItem.OfWrite write) {
-            message.setCachedResult(CachedResultRecord.newBuilder()
-                    .setWriteNumber(write.writeNumber())
-                    .setZxid(write.zxid())
-                    .setResult(ResultCodec.encode(write.result())));
-        } else if (item instanceof SnapshotItem.Header header) {
-            message.setHeader(HeaderRecord.newBuilder()
-                    .setZxid(header.zxid())
-                    .setTimeMs(header.timeMs())
-                    .setDigest(header.digest())
-                    .setFeatureLevel(header.featureLevel() == FeatureLevel.FIRST ? 0 : header.featureLevel()));
-            if (!header.move().equals(MoveProgress.NONE)) {
-                message.getHeaderBuilder().setMove(MoveCodec.encode(header.move()));
+        switch (item) {
+            case SnapshotItem.OfZnode znode -> message.setZnode(encode(znode));
+            case SnapshotItem.OfSession session -> message.setSession(encode(session));
+            case SnapshotItem.OfWrite write ->
+                message.setCachedResult(CachedResultRecord.newBuilder()
+                        .setWriteNumber(write.writeNumber())
+                        .setZxid(write.zxid())
+                        .setResult(ResultCodec.encode(write.result())));
+            case SnapshotItem.Header header -> {
+                message.setHeader(HeaderRecord.newBuilder()
+                        .setZxid(header.zxid())
+                        .setTimeMs(header.timeMs())
+                        .setDigest(header.digest())
+                        .setFeatureLevel(header.featureLevel() == FeatureLevel.FIRST ? 0 : header.featureLevel()));
+                if (!header.move().equals(MoveProgress.NONE)) {
+                    message.getHeaderBuilder().setMove(MoveCodec.encode(header.move()));
+                }
             }
-        } else if (item instanceof SnapshotItem.Footer footer) {
-            message.setFooter(FooterRecord.newBuilder()
-                    .setSessions(footer.sessions())
-                    .setCachedResults(footer.writes())
-                    .setZnodes(footer.znodes())
-                    .setQuotas(footer.quotas()));
-        } else if (item instanceof SnapshotItem.OfAccess access) {
-            message.setAccess(PolicyCodec.encode(access.table()));
-        } else if (item instanceof SnapshotItem.OfQuota quota) {
-            message.setQuota(PathQuotaRecord.newBuilder()
-                    .setPath(quota.path().value())
-                    .setQuota(AccessCodec.encode(quota.quota())));
-        } else {
-            throw new IllegalStateException("no snapshot message for " + item.getClass());
+            case SnapshotItem.Footer footer ->
+                message.setFooter(FooterRecord.newBuilder()
+                        .setSessions(footer.sessions())
+                        .setCachedResults(footer.writes())
+                        .setZnodes(footer.znodes())
+                        .setQuotas(footer.quotas()));
+            case SnapshotItem.OfAccess access -> message.setAccess(PolicyCodec.encode(access.table()));
+            case SnapshotItem.OfQuota quota ->
+                message.setQuota(PathQuotaRecord.newBuilder()
+                        .setPath(quota.path().value())
+                        .setQuota(AccessCodec.encode(quota.quota())));
         }
         return message.build().toByteArray();
     }

@@ -53,9 +53,14 @@ final class EncodedBytes {
      * password hashes.
      */
     static long of(AccessEdit edit) {
-        if (edit instanceof AccessEdit.Bind bind) {
-            return ofText(bind.role() + bind.member());
-        }
-        return ofText(edit instanceof AccessEdit.Unbind unbind ? unbind.role() + unbind.member() : edit.text());
+        String text = switch (edit) {
+            case AccessEdit.Bind bind -> bind.role() + bind.member();
+            case AccessEdit.Unbind unbind -> unbind.role() + unbind.member();
+            case AccessEdit.AddUser _, AccessEdit.RemoveUser _, AccessEdit.AddSecret _ -> edit.text();
+            case AccessEdit.RemoveSecret _, AccessEdit.AddRole _, AccessEdit.RemoveRole _ -> edit.text();
+            case AccessEdit.SetGrant _, AccessEdit.SetDuties _, AccessEdit.SetMode _ -> edit.text();
+            case AccessEdit.SetTenant _, AccessEdit.RemoveTenant _ -> edit.text();
+        };
+        return ofText(text);
     }
 }

@@ -138,34 +138,26 @@ public final class HeapBytes {
     }
 
     private static long ofResult(Result result) {
-        if (result instanceof Result.DataSet || result instanceof Result.AclSet || result instanceof Result.StatRead) {
-            return RESULT + STAT;
-        }
-        if (result instanceof Result.Added) {
-            return RESULT + Long.BYTES + STAT;
-        }
-        if (result instanceof Result.Created created) {
-            return RESULT + STAT + ofText(created.path(), 0);
-        }
-        if (result instanceof Result.Failure failure) {
-            return RESULT + ofText(failure.path(), 0);
-        }
-        if (result instanceof Result.DataRead read) {
-            return RESULT + STAT + ofData(read.data());
-        }
-        if (result instanceof Result.ChildrenRead read) {
-            long names = read.names().stream()
-                    .mapToLong(name -> Integer.BYTES + ofText(name, 0))
-                    .sum();
-            return RESULT + STAT + LIST + names;
-        }
-        if (result instanceof Result.Committed committed) {
-            return LIST
-                    + committed.results().stream()
-                            .mapToLong(HeapBytes::ofResult)
-                            .sum();
-        }
-        return result instanceof Result.SessionAttached ? 2 * RESULT : RESULT;
+        return switch (result) {
+            case Result.DataSet _, Result.AclSet _, Result.StatRead _ -> RESULT + STAT;
+            case Result.Added _ -> RESULT + Long.BYTES + STAT;
+            case Result.Created created -> RESULT + STAT + ofText(created.path(), 0);
+            case Result.Failure failure -> RESULT + ofText(failure.path(), 0);
+            case Result.DataRead read -> RESULT + STAT + ofData(read.data());
+            case Result.ChildrenRead read -> {
+                long names = read.names().stream()
+                        .mapToLong(name -> Integer.BYTES + ofText(name, 0))
+                        .sum();
+                yield RESULT + STAT + LIST + names;
+            }
+            case Result.Committed committed ->
+                LIST
+                        + committed.results().stream()
+                                .mapToLong(HeapBytes::ofResult)
+                                .sum();
+            case Result.SessionAttached _ -> 2 * RESULT;
+            case Result.Deleted _, Result.TreeDeleted _, Result.Accepted _, Result.Checked _, Result.Done _ -> RESULT;
+        };
     }
 
     /** The most that a command can add to the footprint of any state, excluding the policy, which has its own limit. */
@@ -183,13 +175,13 @@ public final class HeapBytes {
     }
 
     private static long editMax(MoveEdit edit) {
-        if (edit instanceof MoveEdit.PutZnode put) {
-            return PARENT + ofZnode(put.path(), put.stat().kind(), put.acl(), put.data());
-        }
-        if (edit instanceof MoveEdit.PutSession put) {
-            return ofSession(put.terms());
-        }
-        return edit instanceof MoveEdit.PutQuota put ? ofQuota(put.path()) : 0;
+        return switch (edit) {
+            case MoveEdit.PutZnode put ->
+                PARENT + ofZnode(put.path(), put.stat().kind(), put.acl(), put.data());
+            case MoveEdit.PutSession put -> ofSession(put.terms());
+            case MoveEdit.PutQuota put -> ofQuota(put.path());
+            case MoveEdit.RemoveZnode _, MoveEdit.RemoveSession _ -> 0;
+        };
     }
 
     static long createdMax(Command.Create create, Caller caller) {

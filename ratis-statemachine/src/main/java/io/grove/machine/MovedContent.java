@@ -60,19 +60,18 @@ final class MovedContent {
     }
 
     void apply(MoveEdit edit) {
-        if (edit instanceof MoveEdit.PutZnode put) {
-            put(put);
-        } else if (edit instanceof MoveEdit.RemoveZnode remove) {
-            remove(remove.path());
-        } else if (edit instanceof MoveEdit.PutSession put) {
-            open(put);
-        } else if (edit instanceof MoveEdit.RemoveSession remove) {
-            close(remove.id());
-        } else if (edit instanceof MoveEdit.PutQuota put) {
-            int countBefore = quotas.quotas().size();
-            contentDigest += StateDigest.moved(put) - StateDigest.quota(put.path(), quotas.find(put.path()));
-            quotas = quotas.with(put.path(), put.quota());
-            footprint = footprint.plusLasting((quotas.quotas().size() - countBefore) * HeapBytes.ofQuota(put.path()));
+        switch (edit) {
+            case MoveEdit.PutZnode put -> put(put);
+            case MoveEdit.RemoveZnode remove -> remove(remove.path());
+            case MoveEdit.PutSession put -> open(put);
+            case MoveEdit.RemoveSession remove -> close(remove.id());
+            case MoveEdit.PutQuota put -> {
+                int countBefore = quotas.quotas().size();
+                contentDigest += StateDigest.moved(put) - StateDigest.quota(put.path(), quotas.find(put.path()));
+                quotas = quotas.with(put.path(), put.quota());
+                footprint =
+                        footprint.plusLasting((quotas.quotas().size() - countBefore) * HeapBytes.ofQuota(put.path()));
+            }
         }
     }
 

@@ -9,52 +9,47 @@ final class ResultFingerprint {
     private ResultFingerprint() {}
 
     static void add(Fingerprint fingerprint, Result result) {
-        if (result instanceof Result.Created created) {
-            addStat(fingerprint.add(1).add(created.path()).add(created.outcome().name()), created.stat());
-        } else if (result instanceof Result.Deleted) {
-            fingerprint.add(2);
-        } else if (result instanceof Result.DataSet dataSet) {
-            addStat(fingerprint.add(3), dataSet.stat());
-        } else if (result instanceof Result.Checked) {
-            fingerprint.add(4);
-        } else if (result instanceof Result.Committed committed) {
-            fingerprint.add(5).add(committed.results().size());
-            committed.results().forEach(each -> add(fingerprint, each));
-        } else if (result instanceof Result.SessionAttached attached) {
-            fingerprint
-                    .add(6)
-                    .add(attached.sessionId().value())
-                    .add(attached.attachEpoch())
-                    .add(attached.timeoutMs())
-                    .add(attached.lastWriteNumber());
-        } else if (result instanceof Result.Done) {
-            fingerprint.add(7);
-        } else if (result instanceof Result.Failure failure) {
-            fingerprint.add(8).add(failure.code().name()).add(failure.path()).add(failure.failedOperation());
-        } else {
-            addMore(fingerprint, result);
-        }
-    }
-
-    private static void addMore(Fingerprint fingerprint, Result result) {
-        if (result instanceof Result.TreeDeleted deleted) {
-            fingerprint.add(9).add(deleted.count());
-        } else if (result instanceof Result.AclSet aclSet) {
-            addStat(fingerprint.add(10), aclSet.stat());
-        } else if (result instanceof Result.Accepted) {
-            fingerprint.add(11);
-        } else if (result instanceof Result.StatRead read) {
-            addStat(fingerprint.add(12), read.stat());
-        } else if (result instanceof Result.DataRead read) {
-            addStat(fingerprint.add(13).add(read.data()), read.stat());
-        } else if (result instanceof Result.ChildrenRead read) {
-            fingerprint.add(14).add(read.names().size());
-            read.names().forEach(fingerprint::add);
-            addStat(fingerprint, read.stat());
-        } else if (result instanceof Result.Added added) {
-            addStat(fingerprint.add(15).add(added.value()), added.stat());
-        } else {
-            throw new IllegalStateException("no fingerprint for " + result.getClass());
+        switch (result) {
+            case Result.Created created ->
+                addStat(
+                        fingerprint
+                                .add(1)
+                                .add(created.path())
+                                .add(created.outcome().name()),
+                        created.stat());
+            case Result.Deleted _ -> fingerprint.add(2);
+            case Result.DataSet(Stat stat) -> addStat(fingerprint.add(3), stat);
+            case Result.Checked _ -> fingerprint.add(4);
+            case Result.Committed committed -> {
+                fingerprint.add(5).add(committed.results().size());
+                committed.results().forEach(each -> add(fingerprint, each));
+            }
+            case Result.SessionAttached attached ->
+                fingerprint
+                        .add(6)
+                        .add(attached.sessionId().value())
+                        .add(attached.attachEpoch())
+                        .add(attached.timeoutMs())
+                        .add(attached.lastWriteNumber());
+            case Result.Done _ -> fingerprint.add(7);
+            case Result.Failure failure ->
+                fingerprint
+                        .add(8)
+                        .add(failure.code().name())
+                        .add(failure.path())
+                        .add(failure.failedOperation());
+            case Result.TreeDeleted(int count) -> fingerprint.add(9).add(count);
+            case Result.AclSet(Stat stat) -> addStat(fingerprint.add(10), stat);
+            case Result.Accepted _ -> fingerprint.add(11);
+            case Result.StatRead read -> addStat(fingerprint.add(12), read.stat());
+            case Result.DataRead read -> addStat(fingerprint.add(13).add(read.data()), read.stat());
+            case Result.ChildrenRead read -> {
+                fingerprint.add(14).add(read.names().size());
+                read.names().forEach(fingerprint::add);
+                addStat(fingerprint, read.stat());
+            }
+            case Result.Added(long value, Stat stat) ->
+                addStat(fingerprint.add(15).add(value), stat);
         }
     }
 

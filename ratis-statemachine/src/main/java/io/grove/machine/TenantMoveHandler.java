@@ -189,12 +189,16 @@ final class TenantMoveHandler implements Handler<Command.MoveTenant> {
         }
         try {
             for (MoveEdit edit : move.edits()) {
-                if (edit instanceof MoveEdit.PutZnode put && put.path().isWithin(tenant.root())) {
-                    put(draft, tenant, put);
-                } else if (edit instanceof MoveEdit.PutQuota put && put.path().isWithin(tenant.root())) {
-                    draft.setQuota(put.path(), put.quota());
-                } else {
-                    throw new IllegalArgumentException("an edit is not a znode or quota within " + tenant.root());
+                switch (edit) {
+                    case MoveEdit.PutZnode put when put.path().isWithin(tenant.root()) -> put(draft, tenant, put);
+                    case MoveEdit.PutQuota put
+                    when put.path().isWithin(tenant.root()) -> draft.setQuota(put.path(), put.quota());
+                    case MoveEdit.PutZnode _,
+                            MoveEdit.RemoveZnode _,
+                            MoveEdit.PutSession _,
+                            MoveEdit.RemoveSession _,
+                            MoveEdit.PutQuota _ ->
+                        throw new IllegalArgumentException("an edit is not a znode or quota within " + tenant.root());
                 }
             }
             return new Result.Accepted();

@@ -78,13 +78,15 @@ final class Move {
             List<Source.Item> items = source.next();
             long beganNanos = ticker.nanos();
             for (Source.Item item : items) {
-                if (item instanceof Source.Tree whole) {
-                    begin(whole.tree());
-                } else if (item instanceof Source.Transaction transaction) {
-                    LogFile.take(
-                            transaction.entry(), Objects.requireNonNull(copy).transactions());
-                } else if (item instanceof Source.End end) {
-                    return finish(Objects.requireNonNull(copy), end);
+                switch (item) {
+                    case Source.Tree whole -> begin(whole.tree());
+                    case Source.Transaction transaction ->
+                        LogFile.take(
+                                transaction.entry(),
+                                Objects.requireNonNull(copy).transactions());
+                    case Source.End end -> {
+                        return finish(Objects.requireNonNull(copy), end);
+                    }
                 }
             }
             // Before servers are stopped automatically, even an empty step is useful: it shows that Grove can commit.

@@ -69,7 +69,8 @@ public record ChangeRecords(String member) {
         }
         String operation = operation(applied.envelope());
         return switch (command) {
-            case Command.Create _, Command.Delete _, Command.SetData _, Command.Multi _, Command.PublishConfig _ -> ofChanges(applied, client);
+            case Command.Create _, Command.Delete _, Command.SetData _, Command.Multi _, Command.PublishConfig _ ->
+                ofChanges(applied, client);
             case Command.DeleteTree _ ->
                 records(
                         applied,
@@ -77,7 +78,8 @@ public record ChangeRecords(String member) {
                         operation,
                         List.of(command.target()),
                         applied.changes().size() + " znodes");
-            case Command.Add _, Command.SetAcl _, Command.SetQuota _ -> records(applied, client, operation, List.of(command.target()), "");
+            case Command.Add _, Command.SetAcl _, Command.SetQuota _ ->
+                records(applied, client, operation, List.of(command.target()), "");
             case Command.ChangeAccess change -> ofAccess(before, applied, client, change.edits());
             case Command.Move move -> {
                 MoveProgress to = move.to();
@@ -96,15 +98,20 @@ public record ChangeRecords(String member) {
                 // Only a client's request is recorded; the ensemble itself raises the feature level only at bootstrap.
                 yield client.isService() ? List.of() : records(applied, client, operation, List.of(), detail);
             }
-            case Command.OpenSession _, Command.AttachSession _, Command.CloseSession _, Command.Linger _, Command.Reap _ -> {
-                List<String> paths = applied.changes().stream()
-                        .map(change -> change.path().value())
-                        .toList();
-                yield records(applied, client, operation, paths, detail(before, command));
-            }
+            case Command.OpenSession _, Command.AttachSession _ -> withChangedPaths(applied, client, operation, "");
+            case Command.CloseSession close -> withChangedPaths(applied, client, operation, detail(before, close));
+            case Command.Linger linger ->
+                withChangedPaths(applied, client, operation, "kept for " + linger.lingerMs() + " ms");
+            case Command.Reap reap -> withChangedPaths(applied, client, operation, detail(before, reap));
             case Command.Check _, Command.CheckNotExists _, Command.ReadStat _, Command.ReadData _ -> List.of();
             case Command.ReadChildren _, Command.JoinTenant _, Command.Barrier _ -> List.of();
         };
+    }
+
+    private List<AuditRecord> withChangedPaths(Applied applied, Client client, String operation, String detail) {
+        List<String> paths =
+                applied.changes().stream().map(change -> change.path().value()).toList();
+        return records(applied, client, operation, paths, detail);
     }
 
     /** Each tenant's edits get separate records, which the tenant's owners may read in full. */
@@ -139,13 +146,15 @@ public record ChangeRecords(String member) {
     }
 
     private static Stream<ZnodePath> path(AccessEdit edit) {
-        if (edit instanceof AccessEdit.SetGrant grant) {
-            return Stream.of(grant.path());
-        }
-        if (edit instanceof AccessEdit.SetTenant set) {
-            return Stream.of(set.tenant().root());
-        }
-        return edit instanceof AccessEdit.SetMode set ? Stream.of(set.path()) : Stream.empty();
+        return switch (edit) {
+            case AccessEdit.SetGrant grant -> Stream.of(grant.path());
+            case AccessEdit.SetTenant set -> Stream.of(set.tenant().root());
+            case AccessEdit.SetMode set -> Stream.of(set.path());
+            case AccessEdit.AddUser _, AccessEdit.RemoveUser _, AccessEdit.AddSecret _ -> Stream.empty();
+            case AccessEdit.RemoveSecret _, AccessEdit.AddRole _, AccessEdit.RemoveRole _ -> Stream.empty();
+            case AccessEdit.Bind _, AccessEdit.Unbind _, AccessEdit.SetDuties _ -> Stream.empty();
+            case AccessEdit.RemoveTenant _ -> Stream.empty();
+        };
     }
 
     private List<AuditRecord> ofChanges(Applied applied, Client client) {
@@ -167,10 +176,11 @@ public record ChangeRecords(String member) {
     }
 
     private static String operation(Change change) {
-        Operation operation = change instanceof Change.NodeCreated
-                ? Operation.CREATE
-                : change instanceof Change.NodeDeleted ? Operation.DELETE : Operation.SET;
-        return operation.label();
+        return switch (change) {
+            case Change.NodeCreated _ -> Operation.CREATE.label();
+            case Change.NodeDeleted _ -> Operation.DELETE.label();
+            case Change.DataChanged _, Change.AclChanged _ -> Operation.SET.label();
+        };
     }
 
     private static String operation(CommandEnvelope envelope) {
@@ -190,17 +200,18 @@ public record ChangeRecords(String member) {
                 : Operation.of(command).label();
     }
 
-    private static String detail(MachineState before, Command command) {
-        if (command instanceof Command.CloseSession close && close.reason() == Command.CloseReason.KILLED) {
-            Session session = before.sessions().find(close.sessionId());
-            return (close.isEviction() ? "evicted session " : "session ")
-                    + close.sessionId()
-                    + (session == null ? "" : " of " + session.clientName());
+    private static String detail(MachineState before, Command.CloseSession close) {
+        if (close.reason() != Command.CloseReason.KILLED) {
+            return "";
         }
-        if (command instanceof Command.Linger linger) {
-            return "kept for " + linger.lingerMs() + " ms";
-        }
-        Znode znode = command instanceof Command.Reap reap ? before.tree().find(reap.path()) : null;
+        Session session = before.sessions().find(close.sessionId());
+        return (close.isEviction() ? "evicted session " : "session ")
+                + close.sessionId()
+                + (session == null ? "" : " of " + session.clientName());
+    }
+
+    private static String detail(MachineState before, Command.Reap reap) {
+        Znode znode = before.tree().find(reap.path());
         return znode == null ? "" : znode.ttlMs() > 0 ? "its time to live was over" : "an empty container";
     }
 

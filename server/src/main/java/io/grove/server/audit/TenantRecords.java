@@ -54,20 +54,28 @@ public final class TenantRecords {
 
     /** Returns the tenant that an edit concerns; an empty list if the edit names anything outside that tenant. */
     static List<String> of(AccessEdit edit, AccessTable before, AccessTable after) {
-        if (edit instanceof AccessEdit.SetTenant set) {
-            return List.of(set.tenant().name());
-        }
-        if (edit instanceof AccessEdit.RemoveTenant remove) {
-            return List.of(remove.tenant());
-        }
-        String role = edit instanceof AccessEdit.SetDuties ? "" : edit.role();
-        Tenant tenant = edit instanceof AccessEdit.SetMode set
-                ? after.tenantAt(set.path().value())
-                : after.tenantOfRole(role);
-        boolean isForeign = tenant == null
-                || (before.roles().containsKey(role) && before.tenantOfRole(role) == null)
-                || (edit instanceof AccessEdit.SetGrant grant && !grant.path().isWithin(tenant.root()));
-        return tenant == null || isForeign ? List.of() : List.of(tenant.name());
+        return switch (edit) {
+            case AccessEdit.SetTenant set -> List.of(set.tenant().name());
+            case AccessEdit.RemoveTenant remove -> List.of(remove.tenant());
+            case AccessEdit.SetMode set -> nameOf(after.tenantAt(set.path().value()));
+            case AccessEdit.SetGrant grant -> {
+                Tenant tenant = tenantOfRole(grant.role(), before, after);
+                yield tenant != null && grant.path().isWithin(tenant.root()) ? nameOf(tenant) : List.of();
+            }
+            case AccessEdit.AddRole _, AccessEdit.RemoveRole _, AccessEdit.Bind _, AccessEdit.Unbind _ ->
+                nameOf(tenantOfRole(edit.role(), before, after));
+            case AccessEdit.AddUser _, AccessEdit.RemoveUser _, AccessEdit.AddSecret _ -> List.of();
+            case AccessEdit.RemoveSecret _, AccessEdit.SetDuties _ -> List.of();
+        };
+    }
+
+    /** Returns the tenant of a role, unless the role existed outside that tenant before the change. */
+    private static @Nullable Tenant tenantOfRole(String role, AccessTable before, AccessTable after) {
+        return before.roles().containsKey(role) && before.tenantOfRole(role) == null ? null : after.tenantOfRole(role);
+    }
+
+    private static List<String> nameOf(@Nullable Tenant tenant) {
+        return tenant == null ? List.of() : List.of(tenant.name());
     }
 
     /** The part of a record that is visible; null if there is none. */

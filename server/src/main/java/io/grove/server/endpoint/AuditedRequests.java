@@ -169,21 +169,14 @@ public final class AuditedRequests {
     }
 
     private static String about(MemberChange change) {
-        if (change instanceof MemberChange.Add add) {
-            return name(add.applicant());
-        }
-        if (change instanceof MemberChange.Promote promote) {
-            return promote.id().value();
-        }
-        if (change instanceof MemberChange.Remove remove) {
-            return remove.id().value();
-        }
-        if (change instanceof MemberChange.Replace replace) {
-            return replace.id() + " by " + name(replace.applicant());
-        }
-        return change instanceof MemberChange.Lead lead && lead.successor().isPresent()
-                ? "to " + lead.successor().get()
-                : "";
+        return switch (change) {
+            case MemberChange.Add add -> name(add.applicant());
+            case MemberChange.Promote promote -> promote.id().value();
+            case MemberChange.Remove remove -> remove.id().value();
+            case MemberChange.Replace replace -> replace.id() + " by " + name(replace.applicant());
+            case MemberChange.Lead lead ->
+                lead.successor().map(id -> "to " + id).orElse("");
+        };
     }
 
     private static String name(MemberChange.Applicant applicant) {
@@ -191,16 +184,13 @@ public final class AuditedRequests {
     }
 
     private static Operation operation(MemberChange change) {
-        if (change instanceof MemberChange.Add) {
-            return Operation.ADD_MEMBER;
-        }
-        if (change instanceof MemberChange.Promote) {
-            return Operation.PROMOTE_MEMBER;
-        }
-        if (change instanceof MemberChange.Remove) {
-            return Operation.REMOVE_MEMBER;
-        }
-        return change instanceof MemberChange.Replace ? Operation.REPLACE_MEMBER : Operation.TRANSFER_LEADERSHIP;
+        return switch (change) {
+            case MemberChange.Add _ -> Operation.ADD_MEMBER;
+            case MemberChange.Promote _ -> Operation.PROMOTE_MEMBER;
+            case MemberChange.Remove _ -> Operation.REMOVE_MEMBER;
+            case MemberChange.Replace _ -> Operation.REPLACE_MEMBER;
+            case MemberChange.Lead _ -> Operation.TRANSFER_LEADERSHIP;
+        };
     }
 
     private static String reason(@Nullable Throwable failure) {

@@ -25,49 +25,32 @@ public final class ReplyWeight {
 
     /** The size of a reply. */
     public static long of(Reply reply) {
-        if (reply instanceof Reply.Node node) {
-            return STAT_BYTES + of(node.data());
-        }
-        if (reply instanceof Reply.AccessList list) {
-            return STAT_BYTES + of(list.acl());
-        }
-        if (reply instanceof Reply.Policy policy) {
-            return STAT_BYTES + policy.table().size();
-        }
-        if (reply instanceof Reply.Batch batch) {
-            return sum(batch.replies(), part -> ENTRY_BYTES + of(part));
-        }
-        if (reply instanceof Reply.Holders lock) {
-            return sum(lock.holders(), holder -> ENTRY_BYTES + of(holder.znode().value()) + of(holder.value()));
-        }
-        if (reply instanceof Reply.Page page) {
-            return ofPage(page);
-        }
-        if (reply instanceof Reply.Rejection rejection) {
-            return of(rejection);
-        }
-        if (reply instanceof Reply.WatchesRemoved removed) {
-            return STAT_BYTES + Long.BYTES * (long) removed.watchIds().size();
-        }
-        return reply instanceof Reply.Written written ? of(written.result()) : STAT_BYTES;
-    }
-
-    private static long ofPage(Reply.Page page) {
-        if (page instanceof Reply.Children children) {
-            return STAT_BYTES
-                    + sum(children.names(), name -> ENTRY_BYTES + of(name))
-                    + sum(children.children(), child -> ofNode(child.name(), child.data()));
-        }
-        if (page instanceof Reply.Scanned scanned) {
-            return sum(scanned.nodes(), node -> ofNode(node.path().value(), node.data()));
-        }
-        if (page instanceof Reply.Ephemerals ephemerals) {
-            return sum(ephemerals.paths(), path -> ENTRY_BYTES + of(path.value()));
-        }
-        if (page instanceof Reply.Quotas quotas) {
-            return sum(quotas.usages(), usage -> STAT_BYTES + of(usage.path().value()));
-        }
-        return sum(((Reply.Sessions) page).sessions(), listed -> of(listed.session()));
+        return switch (reply) {
+            case Reply.Written written -> of(written.result());
+            case Reply.Node node -> STAT_BYTES + of(node.data());
+            case Reply.AccessList list -> STAT_BYTES + of(list.acl());
+            case Reply.Policy policy -> STAT_BYTES + policy.table().size();
+            case Reply.Batch batch -> sum(batch.replies(), part -> ENTRY_BYTES + of(part));
+            case Reply.Holders lock ->
+                sum(lock.holders(), holder -> ENTRY_BYTES + of(holder.znode().value()) + of(holder.value()));
+            case Reply.Children children ->
+                STAT_BYTES
+                        + sum(children.names(), name -> ENTRY_BYTES + of(name))
+                        + sum(children.children(), child -> ofNode(child.name(), child.data()));
+            case Reply.Scanned scanned ->
+                sum(scanned.nodes(), node -> ofNode(node.path().value(), node.data()));
+            case Reply.Ephemerals ephemerals -> sum(ephemerals.paths(), path -> ENTRY_BYTES + of(path.value()));
+            case Reply.Quotas quotas ->
+                sum(quotas.usages(), usage -> STAT_BYTES + of(usage.path().value()));
+            case Reply.Sessions sessions -> sum(sessions.sessions(), listed -> of(listed.session()));
+            case Reply.Rejection rejection -> of(rejection);
+            case Reply.WatchesRemoved removed ->
+                STAT_BYTES + Long.BYTES * (long) removed.watchIds().size();
+            case Reply.Existence _, Reply.Descendants _, Reply.QuotaUsage _, Reply.CallerKnown _ -> STAT_BYTES;
+            case Reply.Authenticated _, Reply.Decided _, Reply.Synced _, Reply.WatchAdded _ -> STAT_BYTES;
+            case Reply.WatchFound _, Reply.SessionOpened _, Reply.KeptAlive _, Reply.Contender _ -> STAT_BYTES;
+            case Reply.Unlocked _, Reply.Polled _, Reply.SessionClosed _ -> STAT_BYTES;
+        };
     }
 
     private static <T> long sum(List<T> parts, ToLongFunction<T> weight) {
@@ -106,18 +89,15 @@ public final class ReplyWeight {
 
     /** The size of the result of a write. */
     public static long of(Result result) {
-        if (result instanceof Result.Committed committed) {
-            return STAT_BYTES + sum(committed.results(), ReplyWeight::of);
-        }
-        if (result instanceof Result.Created created) {
-            return STAT_BYTES + of(created.path());
-        }
-        if (result instanceof Result.DataRead read) {
-            return STAT_BYTES + of(read.data());
-        }
-        return result instanceof Result.ChildrenRead read
-                ? STAT_BYTES + sum(read.names(), name -> ENTRY_BYTES + of(name))
-                : STAT_BYTES;
+        return switch (result) {
+            case Result.Committed committed -> STAT_BYTES + sum(committed.results(), ReplyWeight::of);
+            case Result.Created created -> STAT_BYTES + of(created.path());
+            case Result.DataRead read -> STAT_BYTES + of(read.data());
+            case Result.ChildrenRead read -> STAT_BYTES + sum(read.names(), name -> ENTRY_BYTES + of(name));
+            case Result.Deleted _, Result.DataSet _, Result.Added _, Result.TreeDeleted _ -> STAT_BYTES;
+            case Result.AclSet _, Result.Accepted _, Result.StatRead _, Result.Checked _ -> STAT_BYTES;
+            case Result.SessionAttached _, Result.Done _, Result.Failure _ -> STAT_BYTES;
+        };
     }
 
     /** The size of a name or a path, in UTF-8. */

@@ -14,45 +14,36 @@ public final class RequestWeight {
 
     /** The estimate, in bytes. */
     public static long of(Request request) {
-        if (request instanceof Request.Write write) {
-            return REQUEST_BYTES + write.command().encodedBytesMax();
-        }
-        if (request instanceof Request.Read read) {
-            return REQUEST_BYTES + of(read.query());
-        }
-        if (request instanceof Request.AddWatch add) {
-            return REQUEST_BYTES + add.watch().path().value().length();
-        }
-        if (request instanceof Request.RearmWatches rearm) {
-            return REQUEST_BYTES
-                    + rearm.watches().stream()
-                            .mapToLong(
-                                    watch -> QUERY_BYTES + watch.path().value().length())
-                            .sum();
-        }
-        if (request instanceof Request.RemoveWatch remove && remove.which() instanceof WatchSelection.OfPath some) {
-            return REQUEST_BYTES + some.path().value().length();
-        }
-        if (request instanceof Request.Authenticate proof) {
-            return REQUEST_BYTES + proof.scheme().length() + proof.credential().length;
-        }
-        return request instanceof Request.Malformed malformed
-                ? REQUEST_BYTES + ReplyWeight.of(malformed.rejection())
-                : REQUEST_BYTES;
+        long bytes = switch (request) {
+            case Request.Write write -> write.command().encodedBytesMax();
+            case Request.Read read -> of(read.query());
+            case Request.AddWatch add -> add.watch().path().value().length();
+            case Request.RearmWatches rearm ->
+                rearm.watches().stream()
+                        .mapToLong(watch -> QUERY_BYTES + watch.path().value().length())
+                        .sum();
+            case Request.RemoveWatch(WatchSelection which) ->
+                which instanceof WatchSelection.OfPath some
+                        ? some.path().value().length()
+                        : 0;
+            case Request.Authenticate(String scheme, byte[] credential) -> (long) scheme.length() + credential.length;
+            case Request.Malformed malformed -> ReplyWeight.of(malformed.rejection());
+            case Request.Sync _, Request.FindWatch _, Request.Elsewhere _, Request.WhoAmI _, Request.Identified _ -> 0;
+        };
+        return REQUEST_BYTES + bytes;
     }
 
     private static long of(Query query) {
-        if (query instanceof Query.Batch batch) {
-            return batch.queries().stream().mapToLong(RequestWeight::of).sum();
-        }
-        long bytes = QUERY_BYTES;
-        if (query instanceof Query.OfPath of) {
-            bytes += of.path().value().length();
-        }
-        if (query instanceof Query.ListChildren list) {
-            bytes += list.selection().after().length()
-                    + list.selection().before().length();
-        }
-        return bytes;
+        return switch (query) {
+            case Query.Batch batch ->
+                batch.queries().stream().mapToLong(RequestWeight::of).sum();
+            case Query.ListChildren list ->
+                QUERY_BYTES
+                        + list.path().value().length()
+                        + list.selection().after().length()
+                        + list.selection().before().length();
+            case Query.OfPath one -> QUERY_BYTES + one.path().value().length();
+            case Query.EphemeralPaths _, Query.GetAccess _, Query.CheckDuty _ -> QUERY_BYTES;
+        };
     }
 }

@@ -9,37 +9,30 @@ public final class FrameFacts {
 
     /** The zxid by which a frame is ordered, -1 for a frame that may be at any position. */
     static long orderZxid(OutboundFrame frame) {
-        if (frame instanceof OutboundFrame.ResponseFrame responded) {
-            return responded.response().isHistorical()
-                    ? -1
-                    : responded.response().zxid();
-        }
-        if (frame instanceof OutboundFrame.Encoded encoded) {
-            return encoded.zxid();
-        }
-        if (frame instanceof OutboundFrame.Events events) {
-            return events.replayed() ? -1 : events.zxid();
-        }
-        if (frame instanceof OutboundFrame.Progress progress) {
-            return progress.zxid();
-        }
-        if (frame instanceof OutboundFrame.Opened opened) {
-            return opened.zxid();
-        }
-        return -1;
+        return switch (frame) {
+            case OutboundFrame.ResponseFrame responded ->
+                responded.response().isHistorical() ? -1 : responded.response().zxid();
+            case OutboundFrame.Encoded encoded -> encoded.zxid();
+            case OutboundFrame.Events events -> events.replayed() ? -1 : events.zxid();
+            case OutboundFrame.Progress progress -> progress.zxid();
+            case OutboundFrame.Opened opened -> opened.zxid();
+            case OutboundFrame.Closed _, OutboundFrame.Ended _ -> -1;
+        };
     }
 
     /** Estimated size in bytes, which is similar on the heap and in the protocol. */
     public static long bytes(OutboundFrame frame) {
         long bytes = SessionOutbox.FRAME_OVERHEAD_BYTES;
-        if (frame instanceof OutboundFrame.ResponseFrame responded) {
-            bytes += ReplyWeight.of(responded.response().reply());
-        } else if (frame instanceof OutboundFrame.Encoded encoded) {
-            bytes += encoded.bytes();
-        } else if (frame instanceof OutboundFrame.Events events) {
-            for (WatchEvent event : events.events()) {
-                bytes += event.bytesWithNode();
+        switch (frame) {
+            case OutboundFrame.ResponseFrame responded ->
+                bytes += ReplyWeight.of(responded.response().reply());
+            case OutboundFrame.Encoded encoded -> bytes += encoded.bytes();
+            case OutboundFrame.Events events -> {
+                for (WatchEvent event : events.events()) {
+                    bytes += event.bytesWithNode();
+                }
             }
+            case OutboundFrame.Opened _, OutboundFrame.Progress _, OutboundFrame.Closed _, OutboundFrame.Ended _ -> {}
         }
         return bytes;
     }

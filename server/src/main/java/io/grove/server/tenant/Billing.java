@@ -105,12 +105,14 @@ public final class Billing {
     }
 
     private static long bytesRead(Result result) {
-        if (result instanceof Result.Committed committed) {
-            return committed.results().stream().mapToLong(Billing::bytesRead).sum();
-        }
-        return result instanceof Result.DataRead || result instanceof Result.ChildrenRead
-                ? HeapBytes.ofRecorded(result)
-                : 0;
+        return switch (result) {
+            case Result.Committed committed ->
+                committed.results().stream().mapToLong(Billing::bytesRead).sum();
+            case Result.DataRead _, Result.ChildrenRead _ -> HeapBytes.ofRecorded(result);
+            case Result.Created _, Result.Deleted _, Result.DataSet _, Result.Added _, Result.TreeDeleted _ -> 0;
+            case Result.AclSet _, Result.Accepted _, Result.StatRead _, Result.Checked _, Result.SessionAttached _ -> 0;
+            case Result.Done _, Result.Failure _ -> 0;
+        };
     }
 
     /** The bill of a request, excluding the no-op commands that fill any write numbers that it skips. */
@@ -122,17 +124,17 @@ public final class Billing {
             return Bill.NONE;
         }
         Billing billing = new Billing(state, caller, ownTenant);
-        if (request instanceof Request.Write write) {
-            return billing.ofWrite(write.command());
-        }
-        if (request instanceof Request.Read read) {
-            billing.addQuery(read.query());
-        } else if (request instanceof Request.AddWatch add) {
-            billing.addWatch(add.watch(), 1);
-        } else if (request instanceof Request.RearmWatches rearm) {
-            rearm.watches().forEach(watch -> billing.addWatch(watch, 1.0 / ZNODES_PER_REQUEST));
-        } else if (request instanceof Request.Sync) {
-            billing.add(billing.own, 1);
+        switch (request) {
+            case Request.Write write -> {
+                return billing.ofWrite(write.command());
+            }
+            case Request.Read read -> billing.addQuery(read.query());
+            case Request.AddWatch add -> billing.addWatch(add.watch(), 1);
+            case Request.RearmWatches rearm ->
+                rearm.watches().forEach(watch -> billing.addWatch(watch, 1.0 / ZNODES_PER_REQUEST));
+            case Request.Sync _ -> billing.add(billing.own, 1);
+            case Request.RemoveWatch _, Request.FindWatch _, Request.Elsewhere _, Request.WhoAmI _ -> {}
+            case Request.Authenticate _, Request.Identified _, Request.Malformed _ -> {}
         }
         return billing.bill(Bill.Kind.READ);
     }
@@ -233,15 +235,23 @@ public final class Billing {
 
     /** An estimate of the data that a query returns if it visits this number of znodes. */
     private long dataBytes(Query query, ZnodePath path, long znodes) {
-        boolean isOfMany = (query instanceof Query.Scan scan && scan.withData())
-                || (query instanceof Query.ListChildren list && list.detail() == Query.Detail.DATA);
-        Znode znode = isOfMany || query instanceof Query.Get ? state.tree().find(path) : null;
-        if (znode == null) {
-            return 0;
-        }
-        return isOfMany
-                ? Math.min(PAGE_BYTES, znode.descendantBytes() / (1 + znode.descendants()) * znodes)
-                : znode.dataLength();
+        return switch (query) {
+            case Query.Get _ -> {
+                Znode znode = state.tree().find(path);
+                yield znode == null ? 0 : znode.dataLength();
+            }
+            case Query.Scan scan -> scan.withData() ? dataBytesBelow(path, znodes) : 0;
+            case Query.ListChildren list -> list.detail() == Query.Detail.DATA ? dataBytesBelow(path, znodes) : 0;
+            case Query.Exists _, Query.CountDescendants _, Query.ChildNames _, Query.EphemeralPaths _ -> 0;
+            case Query.LockHolders _, Query.GetAcl _, Query.GetQuota _, Query.ListQuotas _, Query.ListEphemerals _ -> 0;
+            case Query.ListSessions _, Query.GetAccess _, Query.CheckPermission _, Query.CheckDuty _ -> 0;
+            case Query.Batch _ -> 0;
+        };
+    }
+
+    private long dataBytesBelow(ZnodePath path, long znodes) {
+        Znode znode = state.tree().find(path);
+        return znode == null ? 0 : Math.min(PAGE_BYTES, znode.descendantBytes() / (1 + znode.descendants()) * znodes);
     }
 
     private void addWatch(Watch watch, double requests) {

@@ -16,6 +16,14 @@ import org.jspecify.annotations.Nullable;
  * deletion is not exempt, because it could be repeated forever.
  */
 final class FreeDeletions {
+    private enum Effect {
+        DELETES,
+        /** The operation is a condition that holds. */
+        HOLDS,
+        /** The operation fails, or is neither a deletion nor a condition. */
+        OTHER
+    }
+
     private FreeDeletions() {}
 
     /** Whether permitted operations only delete and check, and would succeed, judged by their znodes in this tree. */
@@ -31,38 +39,33 @@ final class FreeDeletions {
             }
             ZnodePath path = one.path();
             Znode znode = deleted.contains(path) ? null : tree.find(path);
-            if (operation instanceof Command.Check || operation instanceof Command.CheckNotExists) {
-                if (!holds(operation, znode)) {
-                    return false;
-                }
-                continue;
-            }
-            if (znode == null || path.isRoot() || !deletes(operation, znode, deletedChildren.getOrDefault(path, 0))) {
+            Effect effect = effect(one, znode, deletedChildren.getOrDefault(path, 0));
+            if (effect == Effect.OTHER || (effect == Effect.DELETES && path.isRoot())) {
                 return false;
             }
-            deleted.add(path);
-            deletedChildren.merge(path.parent(), 1, Integer::sum);
+            if (effect == Effect.DELETES) {
+                deleted.add(path);
+                deletedChildren.merge(path.parent(), 1, Integer::sum);
+            }
         }
         return !deleted.isEmpty();
     }
 
-    private static boolean holds(Command condition, @Nullable Znode znode) {
-        return condition instanceof Command.Check check
-                ? znode != null && check.expected().isMetBy(znode)
-                : znode == null;
-    }
-
-    private static boolean deletes(Command operation, Znode znode, int deletedChildren) {
+    private static Effect effect(Command.OfPath operation, @Nullable Znode znode, int deletedChildren) {
+        if (znode == null) {
+            return operation instanceof Command.CheckNotExists ? Effect.HOLDS : Effect.OTHER;
+        }
         return switch (operation) {
             case Command.Delete delete ->
-                delete.expected().isMetBy(znode) && znode.children().size() == deletedChildren;
-            case Command.DeleteTree all -> all.expected().isMetBy(znode) && znode.descendants() < all.limit();
-            case Command.Create _, Command.SetData _, Command.Add _, Command.SetAcl _, Command.SetQuota _ -> false;
-            case Command.Multi _, Command.Check _, Command.CheckNotExists _, Command.ReadStat _ -> false;
-            case Command.ReadData _, Command.ReadChildren _, Command.OpenSession _, Command.AttachSession _ -> false;
-            case Command.CloseSession _, Command.Linger _, Command.JoinTenant _, Command.Reap _ -> false;
-            case Command.PublishConfig _, Command.RaiseFeatureLevel _, Command.ChangeAccess _, Command.Move _ -> false;
-            case Command.MoveTenant _, Command.Barrier _ -> false;
+                delete.expected().isMetBy(znode) && znode.children().size() == deletedChildren
+                        ? Effect.DELETES
+                        : Effect.OTHER;
+            case Command.DeleteTree all ->
+                all.expected().isMetBy(znode) && znode.descendants() < all.limit() ? Effect.DELETES : Effect.OTHER;
+            case Command.Check check -> check.expected().isMetBy(znode) ? Effect.HOLDS : Effect.OTHER;
+            case Command.CheckNotExists _, Command.SetData _, Command.Add _, Command.SetAcl _ -> Effect.OTHER;
+            case Command.SetQuota _, Command.ReadStat _, Command.ReadData _, Command.ReadChildren _ -> Effect.OTHER;
+            case Command.Reap _ -> Effect.OTHER;
         };
     }
 }

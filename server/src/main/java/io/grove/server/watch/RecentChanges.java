@@ -102,9 +102,12 @@ final class RecentChanges {
     }
 
     static long bytes(Change change) {
-        long parentBytes = change instanceof Change.OfChildren child ? bytes(child.parentAcl()) : 0;
-        long oldBytes = change instanceof Change.AclChanged changed ? bytes(changed.oldAcl()) : 0;
-        return CHANGE_BYTES + change.path().value().length() + bytes(change.acl()) + parentBytes + oldBytes;
+        long otherAclBytes = switch (change) {
+            case Change.DataChanged _ -> 0;
+            case Change.OfChildren child -> bytes(child.parentAcl());
+            case Change.AclChanged changed -> bytes(changed.oldAcl());
+        };
+        return CHANGE_BYTES + change.path().value().length() + bytes(change.acl()) + otherAclBytes;
     }
 
     /**

@@ -30,13 +30,11 @@ public sealed interface WatchSelection {
 
     /** Whether a watch is selected. */
     default boolean has(Watch watch) {
-        if (this instanceof ById one) {
-            return watch.id() == one.watchId();
-        }
-        if (this instanceof OfPath some) {
-            return watch.path().equals(some.path())
-                    && (some.modes().isEmpty() || some.modes().contains(watch.mode()));
-        }
-        return true;
+        return switch (this) {
+            case ById(long watchId) -> watch.id() == watchId;
+            case OfPath(ZnodePath path, Set<WatchMode> modes) ->
+                watch.path().equals(path) && (modes.isEmpty() || modes.contains(watch.mode()));
+            case All _ -> true;
+        };
     }
 }

@@ -100,11 +100,14 @@ public final class WatchTable {
         if (watcher == null) {
             return List.of();
         }
-        if (which instanceof WatchSelection.ById one) {
-            NumberedWatch numbered = watcher.numbered.get(one.watchId());
-            return numbered == null ? List.of() : List.of(numbered.watch);
-        }
-        return which instanceof WatchSelection.OfPath some ? at(some.path(), watcher) : of(sink);
+        return switch (which) {
+            case WatchSelection.ById(long watchId) -> {
+                NumberedWatch numbered = watcher.numbered.get(watchId);
+                yield numbered == null ? List.of() : List.of(numbered.watch);
+            }
+            case WatchSelection.OfPath some -> at(some.path(), watcher);
+            case WatchSelection.All _ -> of(sink);
+        };
     }
 
     private List<Watch> at(ZnodePath path, Watcher watcher) {

@@ -29,23 +29,21 @@ record WatchableChange(
 
     /** The events of a change, in the order in which they are sent. */
     static List<WatchableChange> of(Change change) {
-        ZnodePath path = change.path();
-        if (change instanceof Change.AclChanged changed) {
-            return List.of(new WatchableChange(WatchEventType.RESYNC, path, changed.acl(), changed.oldAcl()));
-        }
-        WatchableChange own = new WatchableChange(typeOf(change), path, change.acl());
-        return change instanceof Change.OfChildren child
-                ? List.of(
-                        own,
-                        new WatchableChange(WatchEventType.NODE_CHILDREN_CHANGED, path.parent(), child.parentAcl()))
-                : List.of(own);
+        return switch (change) {
+            case Change.DataChanged(ZnodePath path, Acl acl) ->
+                List.of(new WatchableChange(WatchEventType.NODE_DATA_CHANGED, path, acl));
+            case Change.NodeCreated created -> withParent(WatchEventType.NODE_CREATED, created);
+            case Change.NodeDeleted deleted -> withParent(WatchEventType.NODE_DELETED, deleted);
+            case Change.AclChanged(ZnodePath path, Acl acl, Acl oldAcl) ->
+                List.of(new WatchableChange(WatchEventType.RESYNC, path, acl, oldAcl));
+        };
     }
 
-    private static WatchEventType typeOf(Change change) {
-        if (change instanceof Change.NodeCreated) {
-            return WatchEventType.NODE_CREATED;
-        }
-        return change instanceof Change.NodeDeleted ? WatchEventType.NODE_DELETED : WatchEventType.NODE_DATA_CHANGED;
+    private static List<WatchableChange> withParent(WatchEventType type, Change.OfChildren change) {
+        return List.of(
+                new WatchableChange(type, change.path(), change.acl()),
+                new WatchableChange(
+                        WatchEventType.NODE_CHILDREN_CHANGED, change.path().parent(), change.parentAcl()));
     }
 
     /** Whether a caller may receive the event. An event about the znode itself reveals no more than its metadata. */

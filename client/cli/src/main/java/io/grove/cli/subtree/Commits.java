@@ -109,9 +109,12 @@ public final class Commits {
     }
 
     private static long size(Operation operation) {
-        byte[] data = operation instanceof Operation.Create create
-                ? create.data()
-                : operation instanceof Operation.Set set ? set.data() : null;
+        byte[] data = switch (operation) {
+            case Operation.Create create -> create.data();
+            case Operation.Set set -> set.data();
+            case Operation.Delete _, Operation.DeleteTree _, Operation.Add _, Operation.Check _ -> null;
+            case Operation.CheckNotExists _, Operation.Reading _ -> null;
+        };
         return operation.path().length() + (data == null ? 0L : data.length);
     }
 

@@ -24,22 +24,30 @@ final class Recorded {
     private Recorded() {}
 
     static Request request(Operation operation) {
-        if (operation instanceof Operation.Create create) {
-            String mode = create.options().mode().name();
-            return Request.write(Kind.CREATE, create.path(), text(create.data()), mode, -1);
-        } else if (operation instanceof Operation.Set set) {
-            long version = set.options().expectedVersion().orElse(-1);
-            return Request.write(Kind.SET, set.path(), text(set.data()), "", version);
-        } else if (operation instanceof Operation.Delete delete) {
-            long version = delete.options().expectedVersion().orElse(-1);
-            return Request.write(Kind.DELETE, delete.path(), null, "", version);
-        } else if (operation instanceof Operation.Check check) {
-            return Request.write(
-                    Kind.CHECK, check.path(), null, "", check.expectedVersion().orElse(-1));
-        } else if (operation instanceof Operation.Reading reading && reading.read() instanceof Read.Get get) {
-            return Request.read(Kind.GET, get.path(), "", 0, 0);
-        }
-        throw new IllegalArgumentException("not recorded: " + operation);
+        return switch (operation) {
+            case Operation.Create create -> {
+                String mode = create.options().mode().name();
+                yield Request.write(Kind.CREATE, create.path(), text(create.data()), mode, -1);
+            }
+            case Operation.Set set -> {
+                long version = set.options().expectedVersion().orElse(-1);
+                yield Request.write(Kind.SET, set.path(), text(set.data()), "", version);
+            }
+            case Operation.Delete delete -> {
+                long version = delete.options().expectedVersion().orElse(-1);
+                yield Request.write(Kind.DELETE, delete.path(), null, "", version);
+            }
+            case Operation.Check check ->
+                Request.write(
+                        Kind.CHECK,
+                        check.path(),
+                        null,
+                        "",
+                        check.expectedVersion().orElse(-1));
+            case Operation.Reading(Read.Get(String path)) -> Request.read(Kind.GET, path, "", 0, 0);
+            case Operation.Reading _, Operation.DeleteTree _, Operation.Add _, Operation.CheckNotExists _ ->
+                throw new IllegalArgumentException("not recorded: " + operation);
+        };
     }
 
     static Request request(Kind kind, String path, ReadOptions options, long watch) {
@@ -47,14 +55,16 @@ final class Recorded {
     }
 
     static Outcome outcome(OperationResult result) {
-        if (result instanceof OperationResult.Created created) {
-            return Outcome.of(created.zxid(), created.path(), view(created.stat()), null, List.of());
-        } else if (result instanceof OperationResult.Updated updated) {
-            return Outcome.of(updated.zxid(), null, view(updated.stat()), null, List.of());
-        } else if (result instanceof OperationResult.ReadDone done && done.result() instanceof ReadResult.Got got) {
-            return outcome(got.znode());
-        }
-        return Outcome.at(result.zxid());
+        return switch (result) {
+            case OperationResult.Created created ->
+                Outcome.of(created.zxid(), created.path(), view(created.stat()), null, List.of());
+            case OperationResult.Updated updated ->
+                Outcome.of(updated.zxid(), null, view(updated.stat()), null, List.of());
+            case OperationResult.ReadDone done when done.result() instanceof ReadResult.Got got -> outcome(got.znode());
+            case OperationResult.ReadDone _, OperationResult.Checked _ -> Outcome.at(result.zxid());
+            case OperationResult.Deleted _, OperationResult.TreeDeleted _ -> Outcome.at(result.zxid());
+            case OperationResult.Added _ -> Outcome.at(result.zxid());
+        };
     }
 
     static Outcome outcome(Committed committed) {

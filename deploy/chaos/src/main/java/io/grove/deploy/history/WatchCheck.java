@@ -66,19 +66,23 @@ final class WatchCheck {
         Map<Long, WatchState> watches = new HashMap<>();
         left.forEach(watch -> watches.put(watch.watch(), new WatchState(watch, rules, findings)));
         for (Entry item : items) {
-            if (item instanceof Told notification) {
-                WatchState watch = watches.get(notification.watch());
-                if (watch != null) {
-                    watch.notification(notification);
+            switch (item) {
+                case Told notification -> {
+                    WatchState watch = watches.get(notification.watch());
+                    if (watch != null) {
+                        watch.notification(notification);
+                    }
                 }
-            } else if (item instanceof Over over) {
-                watches.remove(over.watch());
-            } else if (item instanceof Life life && life.what() == Life.What.SUSPENDED) {
-                watches.values().forEach(WatchState::suspended);
-            } else if (item instanceof Life life && isEnd(life)) {
-                return;
-            } else if (item instanceof Call call && call.outcome().zxid() > 0) {
-                watches.values().forEach(watch -> watch.onResponse(call));
+                case Over over -> watches.remove(over.watch());
+                case Life life
+                when life.what() == Life.What.SUSPENDED -> watches.values().forEach(WatchState::suspended);
+                case Life life
+                when isEnd(life) -> {
+                    return;
+                }
+                case Call call
+                when call.outcome().zxid() > 0 -> watches.values().forEach(watch -> watch.onResponse(call));
+                case Life _, Call _, Left _, Entry.Fault _, Entry.Installed _, Entry.Tree _, Entry.Trouble _ -> {}
             }
         }
     }

@@ -143,23 +143,27 @@ final class SessionDrain {
     }
 
     private void send(OutboundFrame frame, SessionStream source) {
-        if (frame instanceof OutboundFrame.ResponseFrame responded) {
-            Operation operation = times.responded(responded.xid(), responded.response());
-            add(Item.newBuilder()
-                    .setResponse(ReplyMapping.response(responded.xid(), operation, responded.response()))
-                    .build());
-        } else if (frame instanceof OutboundFrame.Encoded encoded) {
-            flush();
-            times.done(encoded.xid());
-            call.onNext((ConnectResponse) encoded.message());
-        } else if (frame instanceof OutboundFrame.Events events) {
-            events.events()
-                    .forEach(event -> add(Item.newBuilder()
-                            .setEvent(WatchMapping.toProto(event))
-                            .build()));
-        } else {
-            flush();
-            sendAlone(frame, source);
+        switch (frame) {
+            case OutboundFrame.ResponseFrame responded -> {
+                Operation operation = times.responded(responded.xid(), responded.response());
+                add(Item.newBuilder()
+                        .setResponse(ReplyMapping.response(responded.xid(), operation, responded.response()))
+                        .build());
+            }
+            case OutboundFrame.Encoded encoded -> {
+                flush();
+                times.done(encoded.xid());
+                call.onNext((ConnectResponse) encoded.message());
+            }
+            case OutboundFrame.Events events ->
+                events.events()
+                        .forEach(event -> add(Item.newBuilder()
+                                .setEvent(WatchMapping.toProto(event))
+                                .build()));
+            case OutboundFrame.Opened opened -> sendOpened(opened, source);
+            case OutboundFrame.Progress(long zxid) -> sendHeartbeatAck(zxid, source);
+            case OutboundFrame.Closed(long zxid) -> sendClosed(zxid, source);
+            case OutboundFrame.Ended ended -> sendEnded(ended, source);
         }
         if (items.getItemsCount() >= ITEMS_MAX || itemsBytes >= ITEMS_BYTES) {
             flush();
@@ -179,32 +183,37 @@ final class SessionDrain {
         }
     }
 
-    private void sendAlone(OutboundFrame frame, SessionStream source) {
-        ConnectResponse.Builder response = ConnectResponse.newBuilder();
-        if (frame instanceof OutboundFrame.Ended ended) {
-            times.ended(ended.rejection());
-            isEnded = true;
-            call.onError(ErrorMapping.toException(ended.rejection()));
-            source.disconnected();
-            return;
-        }
-        if (frame instanceof OutboundFrame.Opened opened) {
-            times.opened(opened.sessionId());
-            response.setOpened(opened(opened).addAllMembers(members.takeUpdate(source)));
-            members.advice(source).ifPresent(response.getOpenedBuilder()::setZoneAdvice);
-        } else if (frame instanceof OutboundFrame.Progress progress) {
-            response.setHeartbeatAck(
-                    HeartbeatAck.newBuilder().setZxid(progress.zxid()).addAllMembers(members.takeUpdate(source)));
-            members.advice(source).ifPresent(response.getHeartbeatAckBuilder()::setZoneAdvice);
-        } else if (frame instanceof OutboundFrame.Closed closed) {
-            response.setClosed(Closed.newBuilder().setZxid(closed.zxid()));
-        }
-        call.onNext(response.build());
-        if (frame.isLast()) {
-            isEnded = true;
-            call.onCompleted();
-            source.disconnected();
-        }
+    private void sendOpened(OutboundFrame.Opened frame, SessionStream source) {
+        flush();
+        times.opened(frame.sessionId());
+        Opened.Builder opened = opened(frame).addAllMembers(members.takeUpdate(source));
+        members.advice(source).ifPresent(opened::setZoneAdvice);
+        call.onNext(ConnectResponse.newBuilder().setOpened(opened).build());
+    }
+
+    private void sendHeartbeatAck(long zxid, SessionStream source) {
+        flush();
+        HeartbeatAck.Builder ack = HeartbeatAck.newBuilder().setZxid(zxid).addAllMembers(members.takeUpdate(source));
+        members.advice(source).ifPresent(ack::setZoneAdvice);
+        call.onNext(ConnectResponse.newBuilder().setHeartbeatAck(ack).build());
+    }
+
+    private void sendClosed(long zxid, SessionStream source) {
+        flush();
+        call.onNext(ConnectResponse.newBuilder()
+                .setClosed(Closed.newBuilder().setZxid(zxid))
+                .build());
+        isEnded = true;
+        call.onCompleted();
+        source.disconnected();
+    }
+
+    private void sendEnded(OutboundFrame.Ended ended, SessionStream source) {
+        flush();
+        times.ended(ended.rejection());
+        isEnded = true;
+        call.onError(ErrorMapping.toException(ended.rejection()));
+        source.disconnected();
     }
 
     private Opened.Builder opened(OutboundFrame.Opened opened) {

@@ -138,20 +138,26 @@ final class WatchDrain {
                             ? StreamTimes.result(ended.rejection())
                             : ServerMeters.OK);
         }
-        if (frame instanceof OutboundFrame.Progress progress) {
-            call.onNext(WatchResponse.newBuilder()
-                    .setHeader(headers.at(progress.zxid()))
-                    .build());
-        } else if (frame instanceof OutboundFrame.Events events) {
-            sending = events.events().isEmpty() ? null : events;
-            sent = 0;
-        } else if (frame instanceof OutboundFrame.Closed) {
-            stop();
-            call.onCompleted();
-        } else if (frame instanceof OutboundFrame.Ended ended) {
-            stop();
-            Overloads.count(meters, ended.rejection());
-            call.onError(ErrorMapping.toException(ended.rejection()));
+        switch (frame) {
+            case OutboundFrame.Progress progress ->
+                call.onNext(WatchResponse.newBuilder()
+                        .setHeader(headers.at(progress.zxid()))
+                        .build());
+            case OutboundFrame.Events events -> {
+                sending = events.events().isEmpty() ? null : events;
+                sent = 0;
+            }
+            case OutboundFrame.Closed _ -> {
+                stop();
+                call.onCompleted();
+            }
+            case OutboundFrame.Ended ended -> {
+                stop();
+                Overloads.count(meters, ended.rejection());
+                call.onError(ErrorMapping.toException(ended.rejection()));
+            }
+            case OutboundFrame.Opened _, OutboundFrame.ResponseFrame _, OutboundFrame.Encoded _ ->
+                throw new IllegalStateException("not a frame of a watch stream: " + frame.getClass());
         }
     }
 

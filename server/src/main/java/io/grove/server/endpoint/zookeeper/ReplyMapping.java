@@ -37,13 +37,14 @@ final class ReplyMapping {
     /** Sends the response. */
     static void write(RecordWriter writer, RequestInProgress request, long zxid, Reply reply) {
         Reply seen = DataView.seen(request, reply);
-        writer.write(new ReplyHeader(request.xid(), zxid, error(request, seen)), body(request, seen));
+        writer.write(new ReplyHeader(request.xid(), zxid, error(request, seen)), body(request.opCode(), request, seen));
     }
 
     /** Encodes the response as a frame, to send later. May be called from any thread. */
     static ByteBuf encode(RequestInProgress request, long zxid, Reply reply) {
         Reply seen = DataView.seen(request, reply);
-        return RecordWriter.encode(new ReplyHeader(request.xid(), zxid, error(request, seen)), body(request, seen));
+        return RecordWriter.encode(
+                new ReplyHeader(request.xid(), zxid, error(request, seen)), body(request.opCode(), request, seen));
     }
 
     /** The header's error code. A failed multi has none there, because each operation reports its own error. */
@@ -66,58 +67,48 @@ final class ReplyMapping {
         return request.opCode() == OpCode.MULTI && rejection.failedOperation() >= 0;
     }
 
-    /** The records that follow the header. */
-    private static List<Record> body(RequestInProgress request, Reply reply) {
-        if (reply instanceof Reply.Rejection rejection) {
-            return isOfOperations(request, rejection) ? undone(request, rejection) : List.of();
-        }
-        if (reply instanceof Reply.Written written) {
-            return written(request, written.result());
-        }
-        if (reply instanceof Reply.Batch batch) {
-            return request.operations().isEmpty() ? batch(batch) : batchOfKeeper(request, batch);
-        }
-        return read(request.opCode(), request, reply);
-    }
-
-    /** The response to a read, which is either the request or one of its operations. */
-    private static List<Record> read(OpCode opCode, RequestInProgress request, Reply reply) {
-        if (reply instanceof Reply.Existence existence) {
-            Stat stat = existence.stat();
-            return stat == null ? List.of() : List.of(new ExistsResponse(stat(stat)));
-        }
-        if (reply instanceof Reply.Node node) {
-            return List.of(new GetDataResponse(node.data(), stat(node.stat())));
-        }
-        if (reply instanceof Reply.Children children) {
-            return List.of(
-                    opCode == OpCode.GET_CHILDREN
-                            ? new GetChildrenResponse(children.names())
-                            : new GetChildren2Response(children.names(), stat(children.stat())));
-        }
-        if (reply instanceof Reply.AccessList list) {
-            return List.of(new GetACLResponse(AclMapping.toJute(list.acl()), stat(list.stat())));
-        }
-        if (reply instanceof Reply.Descendants count) {
-            return List.of(new GetAllChildrenNumberResponse((int) Math.min(Integer.MAX_VALUE, count.descendants())));
-        }
-        if (reply instanceof Reply.Ephemerals ephemerals) {
-            return List.of(new GetEphemeralsResponse(
-                    ephemerals.paths().stream().map(ZnodePath::value).toList()));
-        }
-        if (reply instanceof Reply.CallerKnown known) {
+    /** The records that follow the header of a request, or of one of its reads, whose code is {@code opCode}. */
+    private static List<Record> body(OpCode opCode, RequestInProgress request, Reply reply) {
+        return switch (reply) {
+            case Reply.Rejection rejection ->
+                isOfOperations(request, rejection) ? undone(request, rejection) : List.of();
+            case Reply.Written written -> written(request, written.result());
+            case Reply.Batch batch -> request.operations().isEmpty() ? batch(batch) : batchOfKeeper(request, batch);
+            case Reply.Existence existence -> {
+                Stat stat = existence.stat();
+                yield stat == null ? List.of() : List.of(new ExistsResponse(stat(stat)));
+            }
+            case Reply.Node node -> List.of(new GetDataResponse(node.data(), stat(node.stat())));
+            case Reply.Children children ->
+                List.of(
+                        opCode == OpCode.GET_CHILDREN
+                                ? new GetChildrenResponse(children.names())
+                                : new GetChildren2Response(children.names(), stat(children.stat())));
+            case Reply.AccessList list -> List.of(new GetACLResponse(AclMapping.toJute(list.acl()), stat(list.stat())));
+            case Reply.Descendants count ->
+                List.of(new GetAllChildrenNumberResponse((int) Math.min(Integer.MAX_VALUE, count.descendants())));
+            case Reply.Ephemerals ephemerals ->
+                List.of(new GetEphemeralsResponse(
+                        ephemerals.paths().stream().map(ZnodePath::value).toList()));
             // An AUTH with the ip scheme was submitted as WhoAmI, since it needs no proof. It gets the same empty
             // response as any other AUTH.
-            if (opCode == OpCode.AUTH) {
-                return List.of();
-            }
-            return List.of(new WhoAmIResponse(
-                    known.identities().stream().map(ReplyMapping::client).toList()));
-        }
-        if (reply instanceof Reply.Synced) {
-            return List.of(new SyncResponse(request.path()));
-        }
-        return opCode == OpCode.ADD_WATCH ? List.of(new ErrorResponse(ErrorCodes.OK)) : List.of();
+            case Reply.CallerKnown _ when opCode == OpCode.AUTH -> List.of();
+            case Reply.CallerKnown known ->
+                List.of(new WhoAmIResponse(
+                        known.identities().stream().map(ReplyMapping::client).toList()));
+            case Reply.Synced _ -> List.of(new SyncResponse(request.path()));
+            case Reply.WatchAdded _ ->
+                opCode == OpCode.ADD_WATCH ? List.of(new ErrorResponse(ErrorCodes.OK)) : List.of();
+            case Reply.Authenticated _, Reply.WatchFound _, Reply.WatchesRemoved _ -> List.of();
+            case Reply.Scanned _, Reply.QuotaUsage _, Reply.Quotas _, Reply.Sessions _ -> throw unexpected(reply);
+            case Reply.Policy _, Reply.Decided _, Reply.SessionOpened _, Reply.KeptAlive _ -> throw unexpected(reply);
+            case Reply.Contender _, Reply.Unlocked _, Reply.Holders _, Reply.Polled _ -> throw unexpected(reply);
+            case Reply.SessionClosed _ -> throw unexpected(reply);
+        };
+    }
+
+    private static IllegalStateException unexpected(Reply reply) {
+        return new IllegalStateException("not a reply to this ZooKeeper request: " + reply.getClass());
     }
 
     /** Converts an identity, omitting a digest user's password hash. */
@@ -153,16 +144,18 @@ final class ReplyMapping {
     }
 
     private static List<Record> one(OpCode opCode, Result result) {
-        if (result instanceof Result.Created created) {
-            return List.of(
-                    opCode == OpCode.CREATE || opCode == OpCode.CREATE_IF_NOT_EXISTS
-                            ? new CreateResponse(created.path())
-                            : new Create2Response(created.path(), stat(created.stat())));
-        }
-        if (result instanceof Result.DataSet set) {
-            return List.of(new SetDataResponse(stat(set.stat())));
-        }
-        return result instanceof Result.AclSet set ? List.of(new SetACLResponse(stat(set.stat()))) : List.of();
+        return switch (result) {
+            case Result.Created created ->
+                List.of(
+                        opCode == OpCode.CREATE || opCode == OpCode.CREATE_IF_NOT_EXISTS
+                                ? new CreateResponse(created.path())
+                                : new Create2Response(created.path(), stat(created.stat())));
+            case Result.DataSet(Stat stat) -> List.of(new SetDataResponse(stat(stat)));
+            case Result.AclSet(Stat stat) -> List.of(new SetACLResponse(stat(stat)));
+            case Result.Deleted _, Result.Added _, Result.TreeDeleted _, Result.Accepted _ -> List.of();
+            case Result.StatRead _, Result.DataRead _, Result.ChildrenRead _, Result.Checked _ -> List.of();
+            case Result.Committed _, Result.SessionAttached _, Result.Done _, Result.Failure _ -> List.of();
+        };
     }
 
     private static List<Record> undone(RequestInProgress request, Reply.Rejection rejection) {
@@ -188,14 +181,24 @@ final class ReplyMapping {
     private static List<Record> batch(Reply.Batch batch) {
         List<Record> records = new ArrayList<>();
         for (Reply reply : batch.replies()) {
-            if (reply instanceof Reply.Node node) {
-                records.add(new MultiHeader(OpCode.GET_DATA.number(), false, ErrorCodes.OK));
-                records.add(new GetDataResponse(node.data(), stat(node.stat())));
-            } else if (reply instanceof Reply.Children children) {
-                records.add(new MultiHeader(OpCode.GET_CHILDREN.number(), false, ErrorCodes.OK));
-                records.add(new GetChildrenResponse(children.names()));
-            } else {
-                addError(records, ErrorCodes.of(((Reply.Rejection) reply).reason()));
+            switch (reply) {
+                case Reply.Node node -> {
+                    records.add(new MultiHeader(OpCode.GET_DATA.number(), false, ErrorCodes.OK));
+                    records.add(new GetDataResponse(node.data(), stat(node.stat())));
+                }
+                case Reply.Children children -> {
+                    records.add(new MultiHeader(OpCode.GET_CHILDREN.number(), false, ErrorCodes.OK));
+                    records.add(new GetChildrenResponse(children.names()));
+                }
+                case Reply.Rejection rejection -> addError(records, ErrorCodes.of(rejection.reason()));
+                case Reply.Written _, Reply.Existence _, Reply.Scanned _ -> throw unexpected(reply);
+                case Reply.Descendants _, Reply.AccessList _, Reply.QuotaUsage _ -> throw unexpected(reply);
+                case Reply.Quotas _, Reply.Ephemerals _, Reply.Sessions _, Reply.Batch _ -> throw unexpected(reply);
+                case Reply.CallerKnown _, Reply.Authenticated _, Reply.Policy _ -> throw unexpected(reply);
+                case Reply.Decided _, Reply.Synced _, Reply.WatchAdded _, Reply.WatchFound _ -> throw unexpected(reply);
+                case Reply.WatchesRemoved _, Reply.SessionOpened _, Reply.KeptAlive _ -> throw unexpected(reply);
+                case Reply.Contender _, Reply.Unlocked _, Reply.Holders _, Reply.Polled _ -> throw unexpected(reply);
+                case Reply.SessionClosed _ -> throw unexpected(reply);
             }
         }
         records.add(END);
@@ -210,7 +213,7 @@ final class ReplyMapping {
             Reply reply = batch.replies().get(i);
             int error = error(request, reply);
             records.add(new MultiHeader(opCode.number(), false, error));
-            records.addAll(error == ErrorCodes.OK ? read(opCode, request, reply) : List.of());
+            records.addAll(error == ErrorCodes.OK ? body(opCode, request, reply) : List.of());
         }
         records.add(END);
         return records;

@@ -61,16 +61,18 @@ final class RequestMapping {
 
     /** Returns the path whose data each operation reads or writes; an empty string for other operations. */
     static List<String> dataPaths(OpCode opCode, Request request) {
-        if (request instanceof Request.Write write) {
-            return WriteMapping.dataPaths(write.command());
-        }
-        if (!(request instanceof Request.Read read)) {
-            return List.of();
-        }
-        List<Query> queries = opCode == OpCode.MULTI_READ && read.query() instanceof Query.Batch batch
-                ? batch.queries()
-                : List.of(read.query());
-        return queries.stream().map(DataView::path).toList();
+        return switch (request) {
+            case Request.Write write -> WriteMapping.dataPaths(write.command());
+            case Request.Read read -> {
+                List<Query> queries = opCode == OpCode.MULTI_READ && read.query() instanceof Query.Batch batch
+                        ? batch.queries()
+                        : List.of(read.query());
+                yield queries.stream().map(DataView::path).toList();
+            }
+            case Request.Sync _, Request.AddWatch _, Request.RemoveWatch _, Request.RearmWatches _ -> List.of();
+            case Request.FindWatch _, Request.Elsewhere _, Request.WhoAmI _, Request.Authenticate _ -> List.of();
+            case Request.Identified _, Request.Malformed _ -> List.of();
+        };
     }
 
     /**

@@ -117,32 +117,38 @@ final class ResponseWriter {
     }
 
     private void send(OutboundFrame frame) {
-        if (frame instanceof OutboundFrame.ResponseFrame responded) {
-            times.responded(responded.xid(), responded.response());
-            respond(requests.complete(responded.xid()), responded.response());
-        } else if (frame instanceof OutboundFrame.Encoded encoded) {
-            times.done(encoded.xid());
-            sent(requests.complete(encoded.xid()), encoded.zxid());
-            writer.write((ByteBuf) encoded.message());
-        } else if (frame instanceof OutboundFrame.Events next) {
-            events = next.events().iterator();
-        } else if (frame instanceof OutboundFrame.Progress progress) {
-            lastResponse = lastResponse.next(OpCode.PING, PING_XID, ticker.wallMillis());
-            writer.write(PING_XID, progress.zxid(), ErrorCodes.OK);
-        } else if (frame instanceof OutboundFrame.Opened open) {
-            times.opened(open.sessionId());
-            opened = open;
-            ConnectFrame first = handshake();
-            writer.writeConnected(first.opened(open), first.hasReadOnly());
-        } else if (frame instanceof OutboundFrame.Closed closed) {
-            RequestInProgress closing = requests.closing();
-            if (closing != null) {
-                writer.write(closing.xid(), closed.zxid(), ErrorCodes.OK);
+        switch (frame) {
+            case OutboundFrame.ResponseFrame responded -> {
+                times.responded(responded.xid(), responded.response());
+                respond(requests.complete(responded.xid()), responded.response());
             }
-            end();
-        } else if (frame instanceof OutboundFrame.Ended ended) {
-            times.ended(ended.rejection());
-            ended(ended.rejection());
+            case OutboundFrame.Encoded encoded -> {
+                times.done(encoded.xid());
+                sent(requests.complete(encoded.xid()), encoded.zxid());
+                writer.write((ByteBuf) encoded.message());
+            }
+            case OutboundFrame.Events next -> events = next.events().iterator();
+            case OutboundFrame.Progress progress -> {
+                lastResponse = lastResponse.next(OpCode.PING, PING_XID, ticker.wallMillis());
+                writer.write(PING_XID, progress.zxid(), ErrorCodes.OK);
+            }
+            case OutboundFrame.Opened open -> {
+                times.opened(open.sessionId());
+                opened = open;
+                ConnectFrame first = handshake();
+                writer.writeConnected(first.opened(open), first.hasReadOnly());
+            }
+            case OutboundFrame.Closed closed -> {
+                RequestInProgress closing = requests.closing();
+                if (closing != null) {
+                    writer.write(closing.xid(), closed.zxid(), ErrorCodes.OK);
+                }
+                end();
+            }
+            case OutboundFrame.Ended ended -> {
+                times.ended(ended.rejection());
+                ended(ended.rejection());
+            }
         }
     }
 
@@ -270,7 +276,8 @@ final class ResponseWriter {
     }
 
     /** The connection's session; null until it has one. May be called from any thread. */
-    @Nullable SessionId session() {
+    @Nullable
+    SessionId session() {
         OutboundFrame.Opened open = opened;
         return open == null ? null : open.sessionId();
     }

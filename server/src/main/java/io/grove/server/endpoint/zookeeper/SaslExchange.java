@@ -76,20 +76,24 @@ final class SaslExchange {
             int xid, Negotiation current, byte[] token, PasswordGuard.Origin origin, Consumer<Caller> proven) {
         await(endpoint.sasl().evaluate(current, token), step -> {
             String user = "sasl:" + current.givenName();
-            if (step instanceof Negotiation.Challenge challenge) {
-                respond(xid, ErrorCodes.OK, challenge.token());
-            } else if (step instanceof Negotiation.Proven done) {
-                whenAccepted(
-                        credentials.rateLimited(origin, user, "SASL", done.identities(), true), xid, origin, proof -> {
-                            respond(xid, ErrorCodes.OK, done.token());
-                            proven.accept(proof.proven());
-                        });
-            } else if (step instanceof Negotiation.Failed failed) {
-                whenAccepted(
-                        credentials.rateLimited(origin, user, failed.reason(), failed.tried(), false),
-                        xid,
-                        origin,
-                        no -> {});
+            switch (step) {
+                case Negotiation.Challenge challenge -> respond(xid, ErrorCodes.OK, challenge.token());
+                case Negotiation.Proven done -> {
+                    whenAccepted(
+                            credentials.rateLimited(origin, user, "SASL", done.identities(), true),
+                            xid,
+                            origin,
+                            proof -> {
+                                respond(xid, ErrorCodes.OK, done.token());
+                                proven.accept(proof.proven());
+                            });
+                }
+                case Negotiation.Failed failed ->
+                    whenAccepted(
+                            credentials.rateLimited(origin, user, failed.reason(), failed.tried(), false),
+                            xid,
+                            origin,
+                            no -> {});
             }
         });
     }

@@ -112,7 +112,7 @@ final class SubtreeWriter {
         for (Change event : events) {
             if (touched.contains(event.path())) {
                 out.write('E');
-                out.write(event instanceof Change.NodeCreated ? '+' : event instanceof Change.NodeDeleted ? '-' : '~');
+                out.write(symbol(event));
                 text(event.path().value());
             }
         }
@@ -121,6 +121,14 @@ final class SubtreeWriter {
         }
         state('C', next.zxid(), next.timeMs());
         sender(ChangeRecords.client(before, applied));
+    }
+
+    private static char symbol(Change event) {
+        return switch (event) {
+            case Change.NodeCreated _ -> '+';
+            case Change.NodeDeleted _ -> '-';
+            case Change.DataChanged _, Change.AclChanged _ -> '~';
+        };
     }
 
     private boolean isSent(ZnodePath path) {

@@ -167,18 +167,21 @@ final class RecoverySearch implements Replay.Listener {
         Map<ZnodePath, Long> children = new HashMap<>();
         for (Change change : changes) {
             ZnodePath path = change.path();
-            if (change instanceof Change.DataChanged) {
-                writes.merge(path, 1L, Long::sum);
-            } else if (change instanceof Change.NodeCreated) {
-                children.merge(path.parent(), 1L, Long::sum);
-            } else if (isRestored(path)) {
-                Znode old = before.tree().find(path);
-                if (old != null) {
-                    long written = writes.getOrDefault(path, 0L);
-                    long next = old.createCount() + children.getOrDefault(path, 0L);
-                    unproven.merge(
-                            path.value(), new Used(old.version() + written, old.data(), written == 0, next), Used::max);
+            switch (change) {
+                case Change.DataChanged _ -> writes.merge(path, 1L, Long::sum);
+                case Change.NodeCreated _ -> children.merge(path.parent(), 1L, Long::sum);
+                case Change.NodeDeleted _ -> {
+                    Znode old = isRestored(path) ? before.tree().find(path) : null;
+                    if (old != null) {
+                        long written = writes.getOrDefault(path, 0L);
+                        long next = old.createCount() + children.getOrDefault(path, 0L);
+                        unproven.merge(
+                                path.value(),
+                                new Used(old.version() + written, old.data(), written == 0, next),
+                                Used::max);
+                    }
                 }
+                case Change.AclChanged _ -> {}
             }
         }
     }

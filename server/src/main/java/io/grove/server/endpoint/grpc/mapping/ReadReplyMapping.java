@@ -108,22 +108,25 @@ public final class ReadReplyMapping {
 
     private static BatchReadResult result(Reply reply) {
         BatchReadResult.Builder result = BatchReadResult.newBuilder();
-        if (reply instanceof Reply.Rejection rejection) {
-            result.setError(ErrorMapping.toError(rejection));
-        } else if (reply instanceof Reply.Existence existence) {
-            result.setExists(exists(existence));
-        } else if (reply instanceof Reply.Node node) {
-            result.setGet(get(node));
-        } else if (reply instanceof Reply.Children children) {
-            result.setListChildren(listChildren(children));
-        } else if (reply instanceof Reply.AccessList list) {
-            result.setGetAcl(getAcl(list));
-        } else if (reply instanceof Reply.Descendants count) {
-            result.setCountDescendants(countDescendants(count));
-        } else {
-            throw new IllegalStateException("not a reply within a batch: " + reply);
+        switch (reply) {
+            case Reply.Rejection rejection -> result.setError(ErrorMapping.toError(rejection));
+            case Reply.Existence existence -> result.setExists(exists(existence));
+            case Reply.Node node -> result.setGet(get(node));
+            case Reply.Children children -> result.setListChildren(listChildren(children));
+            case Reply.AccessList list -> result.setGetAcl(getAcl(list));
+            case Reply.Descendants count -> result.setCountDescendants(countDescendants(count));
+            case Reply.Written _, Reply.Scanned _, Reply.QuotaUsage _, Reply.Quotas _ -> throw notInBatch(reply);
+            case Reply.Ephemerals _, Reply.Sessions _, Reply.Batch _, Reply.CallerKnown _ -> throw notInBatch(reply);
+            case Reply.Authenticated _, Reply.Policy _, Reply.Decided _, Reply.Synced _ -> throw notInBatch(reply);
+            case Reply.WatchAdded _, Reply.WatchFound _, Reply.WatchesRemoved _ -> throw notInBatch(reply);
+            case Reply.SessionOpened _, Reply.KeptAlive _, Reply.Contender _ -> throw notInBatch(reply);
+            case Reply.Unlocked _, Reply.Holders _, Reply.Polled _, Reply.SessionClosed _ -> throw notInBatch(reply);
         }
         return result.build();
+    }
+
+    private static IllegalStateException notInBatch(Reply reply) {
+        return new IllegalStateException("not a reply within a batch: " + reply);
     }
 
     /** The data of znodes is never changed in place, so it need not be copied. */

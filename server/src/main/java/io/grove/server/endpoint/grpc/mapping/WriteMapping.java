@@ -347,39 +347,34 @@ final class WriteMapping {
 
     private static CommitResult commitResult(Result result) {
         CommitResult.Builder builder = CommitResult.newBuilder();
-        if (result instanceof Result.Checked) {
-            builder.setCheck(CheckResponse.getDefaultInstance());
-        } else if (result instanceof Result.Created created) {
-            builder.setCreate(created(created));
-        } else if (result instanceof Result.Deleted) {
-            builder.setDelete(DeleteResponse.getDefaultInstance());
-        } else if (result instanceof Result.TreeDeleted deleted) {
-            builder.setDeleteTree(treeDeleted(deleted));
-        } else if (result instanceof Result.DataSet dataSet) {
-            builder.setSet(dataSet(dataSet));
-        } else if (result instanceof Result.Added added) {
-            builder.setAdd(added(added));
-        } else {
-            setRead(builder, result);
+        switch (result) {
+            case Result.Checked _ -> builder.setCheck(CheckResponse.getDefaultInstance());
+            case Result.Created created -> builder.setCreate(created(created));
+            case Result.Deleted _ -> builder.setDelete(DeleteResponse.getDefaultInstance());
+            case Result.TreeDeleted deleted -> builder.setDeleteTree(treeDeleted(deleted));
+            case Result.DataSet dataSet -> builder.setSet(dataSet(dataSet));
+            case Result.Added added -> builder.setAdd(added(added));
+            case Result.StatRead read -> {
+                Stat stat = read.stat();
+                ExistsResponse.Builder exists = ExistsResponse.newBuilder();
+                builder.setExists(stat == null ? exists : exists.setStat(StatMapping.toProto(stat)));
+            }
+            case Result.DataRead read -> {
+                byte[] data = read.data();
+                GetResponse.Builder get = GetResponse.newBuilder().setStat(StatMapping.toProto(read.stat()));
+                builder.setGet(data == null ? get : get.setData(UnsafeByteOperations.unsafeWrap(data)));
+            }
+            case Result.ChildrenRead read ->
+                builder.setListChildren(ListChildrenResponse.newBuilder()
+                        .addAllNames(read.names())
+                        .setStat(StatMapping.toProto(read.stat())));
+            case Result.AclSet _,
+                    Result.Accepted _,
+                    Result.Committed _,
+                    Result.SessionAttached _,
+                    Result.Done _,
+                    Result.Failure _ -> throw new IllegalStateException("not a result within a commit: " + result);
         }
         return builder.build();
-    }
-
-    private static void setRead(CommitResult.Builder builder, Result result) {
-        if (result instanceof Result.StatRead read) {
-            Stat stat = read.stat();
-            ExistsResponse.Builder exists = ExistsResponse.newBuilder();
-            builder.setExists(stat == null ? exists : exists.setStat(StatMapping.toProto(stat)));
-        } else if (result instanceof Result.DataRead read) {
-            byte[] data = read.data();
-            GetResponse.Builder get = GetResponse.newBuilder().setStat(StatMapping.toProto(read.stat()));
-            builder.setGet(data == null ? get : get.setData(UnsafeByteOperations.unsafeWrap(data)));
-        } else if (result instanceof Result.ChildrenRead read) {
-            builder.setListChildren(ListChildrenResponse.newBuilder()
-                    .addAllNames(read.names())
-                    .setStat(StatMapping.toProto(read.stat())));
-        } else {
-            throw new IllegalStateException("not a result within a commit: " + result);
-        }
     }
 }
