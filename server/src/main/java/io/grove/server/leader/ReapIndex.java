@@ -41,15 +41,19 @@ final class ReapIndex {
         MachineState state = applied.next();
         boolean mayExpire = mayBeCandidate(applied.envelope().command());
         for (Change change : applied.changes()) {
-            // Data changes are ignored: they only postpone a znode's expiry, which its next check notices.
-            if (change instanceof Change.NodeDeleted) {
-                forget(change.path());
-                follow(state, change.path().parent());
-            } else if (change instanceof Change.NodeCreated) {
-                if (mayExpire) {
-                    follow(state, change.path());
+            switch (change) {
+                case Change.NodeDeleted _ -> {
+                    forget(change.path());
+                    follow(state, change.path().parent());
                 }
-                forget(change.path().parent());
+                case Change.NodeCreated _ -> {
+                    if (mayExpire) {
+                        follow(state, change.path());
+                    }
+                    forget(change.path().parent());
+                }
+                // Data changes are ignored: they only postpone a znode's expiry, which its next check notices.
+                case Change.DataChanged _, Change.AclChanged _ -> {}
             }
         }
     }
@@ -65,18 +69,22 @@ final class ReapIndex {
             List.copyOf(byPath.keySet()).forEach(path -> follow(state, path));
         }
         for (MoveEdit edit : step.edits()) {
-            if (edit instanceof MoveEdit.PutZnode put) {
-                if (put.stat().kind() == NodeKind.CONTAINER || put.stat().kind() == NodeKind.TTL) {
-                    follow(state, put.path());
-                } else {
-                    followIfKnown(state, put.path());
+            switch (edit) {
+                case MoveEdit.PutZnode put -> {
+                    if (put.stat().kind() == NodeKind.CONTAINER || put.stat().kind() == NodeKind.TTL) {
+                        follow(state, put.path());
+                    } else {
+                        followIfKnown(state, put.path());
+                    }
+                    if (!put.path().isRoot()) {
+                        followIfKnown(state, put.path().parent());
+                    }
                 }
-                if (!put.path().isRoot()) {
-                    followIfKnown(state, put.path().parent());
+                case MoveEdit.RemoveZnode remove -> {
+                    followIfKnown(state, remove.path());
+                    follow(state, remove.path().parent());
                 }
-            } else if (edit instanceof MoveEdit.RemoveZnode remove) {
-                followIfKnown(state, remove.path());
-                follow(state, remove.path().parent());
+                case MoveEdit.PutSession _, MoveEdit.RemoveSession _, MoveEdit.PutQuota _ -> {}
             }
         }
     }

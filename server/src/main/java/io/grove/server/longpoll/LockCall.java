@@ -185,19 +185,18 @@ public final class LockCall extends WaitingCall {
             return;
         }
         Standing standing = new LockQueue(state, claim, own.path().name()).standing(state.accessOf(context.caller()));
-        if (standing instanceof Standing.Conflicts conflict) {
-            withdraw(own, conflict);
-        } else if (standing instanceof Standing.Crowded) {
-            fail(
-                    state,
-                    Reply.Rejection.of(
-                            RejectionReason.TOO_LARGE,
-                            "the path " + claim.queue() + " has more than " + Standing.OTHERS_MAX
-                                    + " children with other names"));
-        } else if (standing instanceof Standing.Waits waits && !isDue()) {
-            await(waits.watch());
-        } else {
-            finish(state.zxid(), new Reply.Contender(own.path(), token, standing instanceof Standing.Holds));
+        switch (standing) {
+            case Standing.Conflicts conflict -> withdraw(own, conflict);
+            case Standing.Crowded _ ->
+                fail(
+                        state,
+                        Reply.Rejection.of(
+                                RejectionReason.TOO_LARGE,
+                                "the path " + claim.queue() + " has more than " + Standing.OTHERS_MAX
+                                        + " children with other names"));
+            case Standing.Waits waits when !isDue() -> await(waits.watch());
+            case Standing.Waits _ -> finish(state.zxid(), new Reply.Contender(own.path(), token, false));
+            case Standing.Holds _ -> finish(state.zxid(), new Reply.Contender(own.path(), token, true));
         }
     }
 

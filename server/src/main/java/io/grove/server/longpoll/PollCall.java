@@ -74,14 +74,24 @@ public final class PollCall extends WaitingCall {
     private Reply.@Nullable Rejection drain(WatchStream stream) {
         while (bytes < RESPONSE_BYTES) {
             OutboundFrame frame = stream.outbox().poll();
-            if (frame instanceof OutboundFrame.Progress progress) {
-                zxid = progress.zxid();
-            } else if (frame instanceof OutboundFrame.Events more) {
-                zxid = more.zxid();
-                events.addAll(more.events());
-                bytes += FrameFacts.bytes(more);
-            } else {
-                return frame instanceof OutboundFrame.Ended ended ? ended.rejection() : null;
+            switch (frame) {
+                case OutboundFrame.Progress progress -> zxid = progress.zxid();
+                case OutboundFrame.Events more -> {
+                    zxid = more.zxid();
+                    events.addAll(more.events());
+                    bytes += FrameFacts.bytes(more);
+                }
+                case OutboundFrame.Ended ended -> {
+                    return ended.rejection();
+                }
+                case OutboundFrame.Closed _ -> {
+                    return null;
+                }
+                case null -> {
+                    return null;
+                }
+                case OutboundFrame.Opened _, OutboundFrame.ResponseFrame _, OutboundFrame.Encoded _ ->
+                    throw new IllegalStateException("not a frame of a watch stream: " + frame.getClass());
             }
         }
         return null;

@@ -38,25 +38,22 @@ final class LeaderChanges {
      * @return the membership after the change; empty when the new leader has to do the rest
      */
     Optional<Membership> make(ChangeOrder order) throws ChangeRejectedException {
-        MemberChange change = order.change();
-        if (change instanceof MemberChange.Add add) {
-            if (add.asVoter() && isRunningVoter(add.applicant())) {
-                return Optional.of(members.membership());
+        return switch (order.change()) {
+            case MemberChange.Add add -> {
+                if (add.asVoter() && isRunningVoter(add.applicant())) {
+                    yield Optional.of(members.membership());
+                }
+                Member added = add(add.applicant(), order);
+                yield Optional.of(add.asVoter() ? promote(added.id(), order) : members.membership());
             }
-            Member added = add(add.applicant(), order);
-            return Optional.of(add.asVoter() ? promote(added.id(), order) : members.membership());
-        }
-        if (change instanceof MemberChange.Promote promote) {
-            return Optional.of(promote(promote.id(), order));
-        }
-        if (change instanceof MemberChange.Remove remove) {
-            return remove(remove.id(), order);
-        }
-        if (change instanceof MemberChange.Replace replace) {
-            return replace(replace, order);
-        }
-        lead(((MemberChange.Lead) change).successor());
-        return Optional.of(members.membership());
+            case MemberChange.Promote(MemberId id) -> Optional.of(promote(id, order));
+            case MemberChange.Remove(MemberId id) -> remove(id, order);
+            case MemberChange.Replace replace -> replace(replace, order);
+            case MemberChange.Lead(Optional<MemberId> successor) -> {
+                lead(successor);
+                yield Optional.of(members.membership());
+            }
+        };
     }
 
     /**

@@ -242,29 +242,35 @@ public final class Newcomer implements AutoCloseable {
                             log.directory().isOutdated()),
                     responses);
             boolean hasNewMembers = learn(responses);
-            if (step instanceof Step.Begin begin) {
-                if (listensFirst() && !hasListened()) {
-                    notice.set("its data directory is empty, and it listens for calls from an existing ensemble");
-                    pause(PAUSE_MIN_MS);
-                } else if (begin.equals(before)) {
-                    begin(begin, responses);
+            switch (step) {
+                case Step.Begin begin -> {
+                    if (listensFirst() && !hasListened()) {
+                        notice.set("its data directory is empty, and it listens for calls from an existing ensemble");
+                        pause(PAUSE_MIN_MS);
+                    } else if (begin.equals(before)) {
+                        begin(begin, responses);
+                        return;
+                    }
+                }
+                case Step.Join join -> {
+                    join(join);
                     return;
                 }
-            } else if (step instanceof Step.Join join) {
-                join(join);
-                return;
-            } else if (step instanceof Step.Reject rejection) {
-                throw new StartRejectedException(Reason.OTHER_MEMBER, rejection.reason());
-            } else if (step instanceof Step.Return lost) {
-                if (lost.leader().membership().hasVoter(self.id())) {
-                    log.directory().missVote();
+                case Step.Reject rejection -> throw new StartRejectedException(Reason.OTHER_MEMBER, rejection.reason());
+                case Step.Return lost -> {
+                    if (lost.leader().membership().hasVoter(self.id())) {
+                        log.directory().missVote();
+                    }
+                    if (rules.rejoinsAutomatically()) {
+                        requestReadmission(lost.leader());
+                    }
+                    await(new Step.Wait(lost.reason(), lost.leader().groupId()));
                 }
-                if (rules.rejoinsAutomatically()) {
-                    requestReadmission(lost.leader());
+                case Step.Wait wait -> {
+                    if (!hasNewMembers) {
+                        await(wait);
+                    }
                 }
-                await(new Step.Wait(lost.reason(), lost.leader().groupId()));
-            } else if (!hasNewMembers) {
-                await((Step.Wait) step);
             }
             before = step;
         }

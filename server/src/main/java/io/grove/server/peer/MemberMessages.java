@@ -151,18 +151,17 @@ final class MemberMessages {
                 .setForce(order.isForced())
                 .setTimeoutMs(order.timeoutMs());
         MemberChange change = order.change();
-        if (change instanceof MemberChange.Add add) {
-            request.setAdd(
-                    AddPeer.newBuilder().setPeer(message(add.applicant())).setVoter(add.asVoter()));
-        } else if (change instanceof MemberChange.Promote promote) {
-            request.setPromote(promote.id().value());
-        } else if (change instanceof MemberChange.Remove remove) {
-            request.setRemove(remove.id().value());
-        } else if (change instanceof MemberChange.Replace replace) {
-            request.setReplace(
-                    ReplacePeer.newBuilder().setId(replace.id().value()).setPeer(message(replace.applicant())));
-        } else if (change instanceof MemberChange.Lead lead) {
-            request.setLead(lead.successor().map(MemberId::value).orElse(""));
+        switch (change) {
+            case MemberChange.Add add ->
+                request.setAdd(
+                        AddPeer.newBuilder().setPeer(message(add.applicant())).setVoter(add.asVoter()));
+            case MemberChange.Promote promote -> request.setPromote(promote.id().value());
+            case MemberChange.Remove remove -> request.setRemove(remove.id().value());
+            case MemberChange.Replace replace ->
+                request.setReplace(
+                        ReplacePeer.newBuilder().setId(replace.id().value()).setPeer(message(replace.applicant())));
+            case MemberChange.Lead lead ->
+                request.setLead(lead.successor().map(MemberId::value).orElse(""));
         }
         return request.build();
     }

@@ -60,34 +60,41 @@ public final class GrantReports {
         RequestContext asked = new RequestContext(
                 state.accessOf(caller), session, state.access().version());
         Access strict = asked.access().ifReportedWereClosed();
-        if (request instanceof Request.Write write) {
-            Operation operation = Operation.of(write.command());
-            report(
-                    asked,
-                    operation,
-                    write.target(),
-                    Dispatch.denial(strict, write.command()),
-                    Dispatch.denial(asked.access(), write.command()));
-            if (write.command() instanceof Command.SetQuota set
-                    && strict.quotaDenial(set.path(), state.tree()) != null
-                    && asked.access().quotaDenial(set.path(), state.tree()) == null) {
-                record(asked, operation, set.path().value(), lacks(Duty.QUOTAS));
-            }
-        } else if (request instanceof Request.Read read) {
-            for (Query query : read.query() instanceof Query.Batch batch ? batch.queries() : List.of(read.query())) {
-                if (query instanceof Query.OfPath one) {
-                    report(asked, operation(one), one.path().value(), denial(strict, one), denial(asked.access(), one));
-                }
-                if (query instanceof Query.ListSessions || query instanceof Query.GetAccess) {
-                    Operation operation =
-                            query instanceof Query.GetAccess ? Operation.GET_ACCESS : Operation.LIST_SESSIONS;
-                    checkDuty(state, caller, session, Duty.OBSERVE, operation);
+        switch (request) {
+            case Request.Write write -> {
+                Operation operation = Operation.of(write.command());
+                report(
+                        asked,
+                        operation,
+                        write.target(),
+                        Dispatch.denial(strict, write.command()),
+                        Dispatch.denial(asked.access(), write.command()));
+                if (write.command() instanceof Command.SetQuota set
+                        && strict.quotaDenial(set.path(), state.tree()) != null
+                        && asked.access().quotaDenial(set.path(), state.tree()) == null) {
+                    record(asked, operation, set.path().value(), lacks(Duty.QUOTAS));
                 }
             }
-        } else if (request instanceof Request.AddWatch add) {
-            check(asked, strict, add.watch());
-        } else if (request instanceof Request.RearmWatches rearm) {
-            rearm.watches().forEach(watch -> check(asked, strict, watch));
+            case Request.Read read -> {
+                for (Query query :
+                        read.query() instanceof Query.Batch batch ? batch.queries() : List.of(read.query())) {
+                    if (query instanceof Query.OfPath one) {
+                        report(
+                                asked,
+                                operation(one),
+                                one.path().value(),
+                                denial(strict, one),
+                                denial(asked.access(), one));
+                    }
+                    if (query instanceof Query.ListSessions || query instanceof Query.GetAccess) {
+                        checkDuty(state, caller, session, Duty.OBSERVE, operation(query));
+                    }
+                }
+            }
+            case Request.AddWatch add -> check(asked, strict, add.watch());
+            case Request.RearmWatches rearm -> rearm.watches().forEach(watch -> check(asked, strict, watch));
+            case Request.Sync _, Request.RemoveWatch _, Request.FindWatch _, Request.Elsewhere _, Request.WhoAmI _ -> {}
+            case Request.Authenticate _, Request.Identified _, Request.Malformed _ -> {}
         }
     }
 
@@ -126,25 +133,33 @@ public final class GrantReports {
     }
 
     private static @Nullable Denial denial(Access access, Query.OfPath query) {
-        boolean readsBelow = query instanceof Query.Scan
-                || (query instanceof Query.ListChildren list && list.detail() != Query.Detail.NAME);
+        boolean readsBelow = switch (query) {
+            case Query.Scan _ -> true;
+            case Query.ListChildren list -> list.detail() != Query.Detail.NAME;
+            case Query.Exists _, Query.Get _, Query.CountDescendants _, Query.ChildNames _ -> false;
+            case Query.LockHolders _, Query.GetAcl _, Query.GetQuota _, Query.ListQuotas _ -> false;
+            case Query.ListEphemerals _, Query.ListSessions _, Query.CheckPermission _ -> false;
+        };
         return readsBelow ? access.ungrantedInTree(Permission.READ, query.path()) : ReadGrants.denial(access, query);
     }
 
     private static Operation operation(Query query) {
-        if (query instanceof Query.ListChildren || query instanceof Query.ChildNames) {
-            return Operation.LIST_CHILDREN;
-        }
-        if (query instanceof Query.LockHolders) {
-            return Operation.GET_HOLDERS;
-        }
-        if (query instanceof Query.Get || query instanceof Query.Exists) {
-            return query instanceof Query.Get ? Operation.GET : Operation.EXISTS;
-        }
-        if (query instanceof Query.GetAcl || query instanceof Query.GetQuota) {
-            return query instanceof Query.GetAcl ? Operation.GET_ACL : Operation.GET_QUOTA;
-        }
-        return query instanceof Query.Scan ? Operation.SCAN : Operation.COUNT_DESCENDANTS;
+        return switch (query) {
+            case Query.Exists _ -> Operation.EXISTS;
+            case Query.Get _ -> Operation.GET;
+            case Query.ListChildren _, Query.ChildNames _ -> Operation.LIST_CHILDREN;
+            case Query.Scan _ -> Operation.SCAN;
+            case Query.CountDescendants _ -> Operation.COUNT_DESCENDANTS;
+            case Query.LockHolders _ -> Operation.GET_HOLDERS;
+            case Query.GetAcl _ -> Operation.GET_ACL;
+            case Query.GetQuota _ -> Operation.GET_QUOTA;
+            case Query.ListQuotas _ -> Operation.LIST_QUOTAS;
+            case Query.ListEphemerals _, Query.EphemeralPaths _ -> Operation.LIST_EPHEMERALS;
+            case Query.ListSessions _ -> Operation.LIST_SESSIONS;
+            case Query.GetAccess _ -> Operation.GET_ACCESS;
+            case Query.CheckPermission _, Query.CheckDuty _ -> Operation.CHECK_ACCESS;
+            case Query.Batch _ -> Operation.BATCH_READ;
+        };
     }
 
     private void report(

@@ -116,20 +116,28 @@ final class ReadBackpressure {
     /** The estimated size of a response, if an earlier write may first store this many bytes. */
     long responseBytes(Query query, long writtenBytes) {
         MachineState current = state.current();
-        if (query instanceof Query.Get get) {
-            Znode znode = current.tree().find(get.path());
-            return Math.max(writtenBytes, znode == null ? 0 : znode.dataLength());
-        }
-        if (query instanceof Query.Batch batch) {
-            long bytes = 0;
-            for (Iterator<Query> parts = batch.queries().iterator(); parts.hasNext() && bytes < outbox.bytesMax(); ) {
-                bytes += LISTED_ZNODE_BYTES + responseBytes(parts.next(), writtenBytes);
+        return switch (query) {
+            case Query.Get get -> {
+                Znode znode = current.tree().find(get.path());
+                yield Math.max(writtenBytes, znode == null ? 0 : znode.dataLength());
             }
-            return bytes;
-        }
-        if (query instanceof Query.Paged) {
-            return outbox.backlogBytes() / PAGE_PART;
-        }
+            case Query.Batch batch -> {
+                long bytes = 0;
+                for (Iterator<Query> parts = batch.queries().iterator();
+                        parts.hasNext() && bytes < outbox.bytesMax(); ) {
+                    bytes += LISTED_ZNODE_BYTES + responseBytes(parts.next(), writtenBytes);
+                }
+                yield bytes;
+            }
+            case Query.Paged _ -> outbox.backlogBytes() / PAGE_PART;
+            case Query.Exists _, Query.CountDescendants _, Query.ChildNames _ -> listedBytes(current, query);
+            case Query.EphemeralPaths _, Query.LockHolders _, Query.GetAcl _ -> listedBytes(current, query);
+            case Query.GetQuota _, Query.GetAccess _, Query.CheckPermission _ -> listedBytes(current, query);
+            case Query.CheckDuty _ -> listedBytes(current, query);
+        };
+    }
+
+    private long listedBytes(MachineState current, Query query) {
         long znodes = QueryCost.of(current, query, new Viewer(connection.sessionId(), connection.caller()));
         return Math.min(LISTED_ZNODE_BYTES * znodes, outbox.bytesMax());
     }

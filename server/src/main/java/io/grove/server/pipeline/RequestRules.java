@@ -71,39 +71,35 @@ final class RequestRules {
     }
 
     Reply.@Nullable Rejection checkUnary(Request request) {
-        if (request instanceof Request.AddWatch || request instanceof Request.RemoveWatch) {
-            return Reply.Rejection.badArguments("a watch needs a session stream, or a watch stream");
-        }
-        if (request instanceof Request.Authenticate) {
-            return Reply.Rejection.badArguments("a unary call is authenticated by its metadata");
-        }
-        if (request instanceof Request.Read read) {
-            Reply.Rejection rejection = ReadRules.checkUnary(read);
-            if (rejection != null) {
-                return rejection;
+        return switch (request) {
+            case Request.Read read -> {
+                Reply.Rejection rejection = ReadRules.checkUnary(read);
+                yield rejection == null ? check(read) : rejection;
             }
-        }
-        return check(request);
+            case Request.Write _, Request.Sync _, Request.WhoAmI _, Request.Malformed _ -> check(request);
+            case Request.AddWatch _, Request.RemoveWatch _, Request.RearmWatches _, Request.FindWatch _ ->
+                Reply.Rejection.badArguments("a watch needs a session stream, or a watch stream");
+            case Request.Authenticate _, Request.Identified _ ->
+                Reply.Rejection.badArguments("a unary call is authenticated by its metadata");
+            case Request.Elsewhere _ -> Reply.Rejection.badArguments("the request needs a session stream");
+        };
     }
 
     Reply.@Nullable Rejection check(Request request) {
-        if (request instanceof Request.Malformed malformed) {
-            return malformed.rejection();
-        }
-        if (request instanceof Request.Write write) {
-            Reply.Rejection rejection = check(write.command());
-            return rejection == null ? checkSize(write.command()) : rejection;
-        }
-        if (request instanceof Request.Read read) {
-            return ReadRules.check(read, this);
-        }
-        if (request instanceof Request.AddWatch add) {
-            if (add.watch().id() == 0) {
-                return Reply.Rejection.badArguments("watch_id 0 is not allowed");
+        return switch (request) {
+            case Request.Write write -> {
+                Reply.Rejection rejection = check(write.command());
+                yield rejection == null ? checkSize(write.command()) : rejection;
             }
-            return checkPath(add.watch().path().value());
-        }
-        return null;
+            case Request.Read read -> ReadRules.check(read, this);
+            case Request.AddWatch add ->
+                add.watch().id() == 0
+                        ? Reply.Rejection.badArguments("watch_id 0 is not allowed")
+                        : checkPath(add.watch().path().value());
+            case Request.Malformed malformed -> malformed.rejection();
+            case Request.Sync _, Request.RemoveWatch _, Request.RearmWatches _, Request.FindWatch _ -> null;
+            case Request.Elsewhere _, Request.WhoAmI _, Request.Authenticate _, Request.Identified _ -> null;
+        };
     }
 
     private Reply.@Nullable Rejection check(Command command) {

@@ -3,7 +3,6 @@ package io.grove.server.pipeline;
 import io.grove.server.request.CheckedRequest;
 import io.grove.server.request.Consistency;
 import io.grove.server.request.ReadOptions;
-import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply;
 import io.grove.server.request.Request;
 import io.grove.server.request.RequestWeight;
@@ -167,42 +166,40 @@ final class StreamRequests {
     }
 
     private void dispatch(StreamOrder.Admitted admitted, Request request) {
-        if (request instanceof Request.Read read) {
-            reads.read(admitted, read);
-        } else if (request instanceof Request.Sync) {
-            order.respond(
-                    admitted, UnaryCalls.LINEARIZABLE, root -> ServerResponse.at(root.zxid(), new Reply.Synced()));
-        } else if (request instanceof Request.AddWatch add) {
-            // A denial is final, so it must not rest on the policy of a member without contact.
-            boolean isDenied = add.watch().denial(state.current().accessOf(connection.caller())) != null;
-            ReadOptions options = new ReadOptions(
-                    isDenied ? Consistency.SESSION : Consistency.STALE,
-                    add.fromZxid().orElse(0));
-            boolean isResumed = isResuming;
-            order.respond(admitted, options, root -> watches.add(root, add, isResumed));
-        } else if (request instanceof Request.RearmWatches rearm) {
-            restore.add(admitted, rearm);
-        } else if (request instanceof Request.Elsewhere elsewhere) {
-            order.await(admitted.xid(), admitted.bytes(), elsewhere.start().apply(connection.caller()));
-        } else if (request instanceof Request.FindWatch find) {
-            order.respond(admitted, ANY_STATE, root -> watches.find(root, find));
-        } else if (request instanceof Request.RemoveWatch remove) {
-            order.respond(admitted, ANY_STATE, root -> watches.remove(root, remove));
-        } else if (connection.kind().needsResponsesInOrder()) {
-            Reply reply = withoutState(request);
-            order.respond(admitted, ANY_STATE, root -> ServerResponse.at(root.zxid(), reply));
-        } else {
-            order.respondNow(admitted.xid(), admitted.bytes(), withoutState(request));
+        switch (request) {
+            case Request.Read read -> reads.read(admitted, read);
+            case Request.Sync _ ->
+                order.respond(
+                        admitted, UnaryCalls.LINEARIZABLE, root -> ServerResponse.at(root.zxid(), new Reply.Synced()));
+            case Request.AddWatch add -> {
+                // A denial is final, so it must not rest on the policy of a member without contact.
+                boolean isDenied = add.watch().denial(state.current().accessOf(connection.caller())) != null;
+                ReadOptions options = new ReadOptions(
+                        isDenied ? Consistency.SESSION : Consistency.STALE,
+                        add.fromZxid().orElse(0));
+                boolean isResumed = isResuming;
+                order.respond(admitted, options, root -> watches.add(root, add, isResumed));
+            }
+            case Request.RearmWatches rearm -> restore.add(admitted, rearm);
+            case Request.Elsewhere elsewhere ->
+                order.await(admitted.xid(), admitted.bytes(), elsewhere.start().apply(connection.caller()));
+            case Request.FindWatch find -> order.respond(admitted, ANY_STATE, root -> watches.find(root, find));
+            case Request.RemoveWatch remove -> order.respond(admitted, ANY_STATE, root -> watches.remove(root, remove));
+            case Request.WhoAmI _ ->
+                respondWithoutState(
+                        admitted, new Reply.CallerKnown(connection.caller().identities()));
+            case Request.Malformed malformed -> respondWithoutState(admitted, malformed.rejection());
+            case Request.Write _, Request.Authenticate _, Request.Identified _ ->
+                throw new IllegalStateException("writes and credentials take other paths: " + request.getClass());
         }
     }
 
-    private Reply withoutState(Request request) {
-        if (request instanceof Request.Malformed malformed) {
-            return malformed.rejection();
+    private void respondWithoutState(StreamOrder.Admitted admitted, Reply reply) {
+        if (connection.kind().needsResponsesInOrder()) {
+            order.respond(admitted, ANY_STATE, root -> ServerResponse.at(root.zxid(), reply));
+        } else {
+            order.respondNow(admitted.xid(), admitted.bytes(), reply);
         }
-        return request instanceof Request.WhoAmI
-                ? new Reply.CallerKnown(connection.caller().identities())
-                : Reply.Rejection.of(RejectionReason.UNIMPLEMENTED, "the operation is not known");
     }
 
     /** See {@link StreamIdentity#authenticated}. Guarded by the state lock. */

@@ -103,9 +103,13 @@ final class StreamWatches {
 
     /** Why a request with a new watch should wait, if its client would not repeat it after a rejection; or null. */
     Reply.@Nullable Rejection delayOf(Request request) {
-        Watch asked = request instanceof Request.Read read
-                ? requestedBy(read)
-                : request instanceof Request.AddWatch add ? add.watch() : null;
+        Watch asked = switch (request) {
+            case Request.Read read -> requestedBy(read);
+            case Request.AddWatch add -> add.watch();
+            case Request.Write _, Request.Sync _, Request.RemoveWatch _, Request.RearmWatches _ -> null;
+            case Request.FindWatch _, Request.Elsewhere _, Request.WhoAmI _, Request.Authenticate _ -> null;
+            case Request.Identified _, Request.Malformed _ -> null;
+        };
         return asked == null || connection.kind().repeatsRequests() || !isNewDemand()
                 ? null
                 : watchLimits.delayOf(connection, asked);

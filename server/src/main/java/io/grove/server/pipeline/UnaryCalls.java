@@ -63,20 +63,27 @@ final class UnaryCalls {
     }
 
     CompletableFuture<ServerResponse> submit(Request request, UnaryClient client, long timeoutMs) {
-        if (request instanceof Request.Write write) {
-            return write(write, client, timeoutMs);
-        }
-        if (request instanceof Request.Read read) {
-            return read(read, client, timeoutMs);
-        }
-        if (request instanceof Request.WhoAmI) {
-            return steps.completedWith(new Reply.CallerKnown(client.caller().identities()));
-        }
-        return steps.atRoot(
-                LINEARIZABLE,
-                steps.ordinary(client, RequestWeight.of(request)),
-                timeoutMs,
-                root -> ServerResponse.at(root.zxid(), new Reply.Synced()));
+        return switch (request) {
+            case Request.Write write -> write(write, client, timeoutMs);
+            case Request.Read read -> read(read, client, timeoutMs);
+            case Request.WhoAmI _ ->
+                steps.completedWith(new Reply.CallerKnown(client.caller().identities()));
+            case Request.Sync _ ->
+                steps.atRoot(
+                        LINEARIZABLE,
+                        steps.ordinary(client, RequestWeight.of(request)),
+                        timeoutMs,
+                        root -> ServerResponse.at(root.zxid(), new Reply.Synced()));
+            case Request.AddWatch _,
+                    Request.RemoveWatch _,
+                    Request.RearmWatches _,
+                    Request.FindWatch _,
+                    Request.Elsewhere _,
+                    Request.Authenticate _,
+                    Request.Identified _,
+                    Request.Malformed _ ->
+                throw new IllegalStateException("RequestRules rejects a unary " + request.getClass());
+        };
     }
 
     private CompletableFuture<ServerResponse> write(Request.Write write, UnaryClient client, long timeoutMs) {

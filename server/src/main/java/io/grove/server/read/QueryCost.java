@@ -33,33 +33,29 @@ public final class QueryCost {
     /** The cost of a query on a current or historical state. */
     public static long of(KeptState kept, Query query, Viewer viewer) {
         MachineState state = kept.state();
-        if (query instanceof Query.ListChildren list) {
-            return ofChildren(kept, list, viewer);
-        }
-        if (query instanceof Query.ChildNames || query instanceof Query.LockHolders) {
-            Znode znode = readable(kept, (Query.OfPath) query, viewer);
-            return znode == null ? SINGLE : SINGLE + znode.children().size();
-        }
-        if (query instanceof Query.Scan scan) {
-            Znode znode = readable(kept, scan, viewer);
-            return znode == null ? SINGLE : Math.min(SINGLE + znode.descendants(), PageBudget.Effort.ENTRIES_MAX);
-        }
-        if (query instanceof Query.EphemeralPaths) {
-            return ofEphemerals(state, viewer.session());
-        }
-        if (query instanceof Query.ListEphemerals list) {
-            return ofEphemerals(state, list.session().isNone() ? viewer.session() : list.session());
-        }
-        if (query instanceof Query.GetAccess) {
-            return SINGLE + state.access().entries();
-        }
-        if (query instanceof Query.ListQuotas) {
-            return SINGLE + state.quotas().quotas().size();
-        }
-        if (query instanceof Query.ListSessions list) {
-            return ofSessions(kept, list, viewer);
-        }
-        return query instanceof Query.Batch batch ? ofBatch(kept, batch, viewer) : SINGLE;
+        return switch (query) {
+            case Query.Get _, Query.Exists _, Query.CountDescendants _, Query.GetAcl _, Query.GetQuota _ -> SINGLE;
+            case Query.CheckPermission _, Query.CheckDuty _ -> SINGLE;
+            case Query.ListChildren list -> ofChildren(kept, list, viewer);
+            case Query.ChildNames names -> ofAllChildren(kept, names, viewer);
+            case Query.LockHolders lock -> ofAllChildren(kept, lock, viewer);
+            case Query.Scan scan -> {
+                Znode znode = readable(kept, scan, viewer);
+                yield znode == null ? SINGLE : Math.min(SINGLE + znode.descendants(), PageBudget.Effort.ENTRIES_MAX);
+            }
+            case Query.EphemeralPaths _ -> ofEphemerals(state, viewer.session());
+            case Query.ListEphemerals list ->
+                ofEphemerals(state, list.session().isNone() ? viewer.session() : list.session());
+            case Query.GetAccess _ -> SINGLE + state.access().entries();
+            case Query.ListQuotas _ -> SINGLE + state.quotas().quotas().size();
+            case Query.ListSessions list -> ofSessions(kept, list, viewer);
+            case Query.Batch batch -> ofBatch(kept, batch, viewer);
+        };
+    }
+
+    private static long ofAllChildren(KeptState kept, Query.OfPath query, Viewer viewer) {
+        Znode znode = readable(kept, query, viewer);
+        return znode == null ? SINGLE : SINGLE + znode.children().size();
     }
 
     private static @Nullable Znode readable(KeptState kept, Query.OfPath query, Viewer viewer) {

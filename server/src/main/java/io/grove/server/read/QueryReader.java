@@ -39,62 +39,29 @@ public final class QueryReader {
                 return Reply.Rejection.of(denial, one.path());
             }
         }
-        if (query instanceof Query.Exists exists) {
-            return exists(reading, exists);
-        }
-        if (query instanceof Query.Get get) {
-            return reading.ifReadable(get.path(), znode -> new Reply.Node(znode.data(), znode.stat()));
-        }
-        if (query instanceof Query.ListChildren list) {
-            return ChildrenReader.read(reading, list);
-        }
-        if (query instanceof Query.ChildNames names) {
-            return reading.ifReadable(
-                    names.path(),
-                    znode -> new Reply.Children(
-                            ChildrenReader.names(znode, names.filter()), List.of(), "", znode.stat()));
-        }
-        if (query instanceof Query.EphemeralPaths paths) {
-            return EphemeralsReader.own(reading, paths.prefix());
-        }
-        if (query instanceof Query.Scan scan) {
-            return ScanReader.read(reading, scan);
-        }
-        if (query instanceof Query.ListEphemerals list) {
-            return EphemeralsReader.read(reading, list);
-        }
-        if (query instanceof Query.ListQuotas list) {
-            return QuotaReader.list(reading, list);
-        }
-        if (query instanceof Query.GetQuota get) {
-            return QuotaReader.get(reading, get);
-        }
-        if (query instanceof Query.GetAcl get) {
-            return accessList(reading, get);
-        }
-        if (query instanceof Query.CountDescendants count) {
-            return reading.ifReadable(count.path(), QueryReader::descendants);
-        }
-        return readOther(reading, query);
-    }
-
-    private static Reply readOther(Reading reading, Query query) {
-        if (query instanceof Query.LockHolders lock) {
-            return HoldersReader.read(reading, lock.path());
-        }
-        if (query instanceof Query.GetAccess) {
-            return AccessReader.policy(reading);
-        }
-        if (query instanceof Query.CheckPermission check) {
-            return AccessReader.check(reading, check);
-        }
-        if (query instanceof Query.CheckDuty check) {
-            return AccessReader.check(reading, check);
-        }
-        if (query instanceof Query.ListSessions list) {
-            return SessionsReader.read(reading, list);
-        }
-        return batch(reading, (Query.Batch) query);
+        return switch (query) {
+            case Query.Get get -> reading.ifReadable(get.path(), znode -> new Reply.Node(znode.data(), znode.stat()));
+            case Query.Exists exists -> exists(reading, exists);
+            case Query.ListChildren list -> ChildrenReader.read(reading, list);
+            case Query.ChildNames names ->
+                reading.ifReadable(
+                        names.path(),
+                        znode -> new Reply.Children(
+                                ChildrenReader.names(znode, names.filter()), List.of(), "", znode.stat()));
+            case Query.EphemeralPaths(String prefix) -> EphemeralsReader.own(reading, prefix);
+            case Query.Scan scan -> ScanReader.read(reading, scan);
+            case Query.ListEphemerals list -> EphemeralsReader.read(reading, list);
+            case Query.ListQuotas list -> QuotaReader.list(reading, list);
+            case Query.GetQuota get -> QuotaReader.get(reading, get);
+            case Query.GetAcl get -> accessList(reading, get);
+            case Query.CountDescendants count -> reading.ifReadable(count.path(), QueryReader::descendants);
+            case Query.LockHolders lock -> HoldersReader.read(reading, lock.path());
+            case Query.GetAccess _ -> AccessReader.policy(reading);
+            case Query.CheckPermission check -> AccessReader.check(reading, check);
+            case Query.CheckDuty check -> AccessReader.check(reading, check);
+            case Query.ListSessions list -> SessionsReader.read(reading, list);
+            case Query.Batch batch -> batch(reading, batch);
+        };
     }
 
     private static Reply exists(Reading reading, Query.Exists query) {

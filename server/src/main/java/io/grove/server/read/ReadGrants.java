@@ -4,6 +4,7 @@ import io.grove.access.Access;
 import io.grove.access.Denial;
 import io.grove.server.request.Query;
 import io.grove.tree.Permission;
+import io.grove.tree.ZnodePath;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,17 +19,15 @@ public final class ReadGrants {
         if (!access.canDeny()) {
             return null;
         }
-        if (query instanceof Query.Exists) {
-            return access.existsDenial(query.path());
-        }
-        if (query instanceof Query.CountDescendants || query instanceof Query.GetQuota) {
-            return access.ungrantedInTree(Permission.READ, query.path());
-        }
-        boolean needsNone = query instanceof Query.ListSessions
-                || query instanceof Query.ListEphemerals
-                || query instanceof Query.ListQuotas
-                || query instanceof Query.CheckPermission
-                || (query instanceof Query.GetAcl && access.isGranted(Permission.ADMIN, query.path()));
-        return needsNone ? null : access.ungranted(Permission.READ, query.path());
+        ZnodePath path = query.path();
+        return switch (query) {
+            case Query.Exists _ -> access.existsDenial(path);
+            case Query.Get _, Query.ListChildren _, Query.ChildNames _ -> access.ungranted(Permission.READ, path);
+            case Query.Scan _, Query.LockHolders _ -> access.ungranted(Permission.READ, path);
+            case Query.GetAcl _ ->
+                access.isGranted(Permission.ADMIN, path) ? null : access.ungranted(Permission.READ, path);
+            case Query.CountDescendants _, Query.GetQuota _ -> access.ungrantedInTree(Permission.READ, path);
+            case Query.ListSessions _, Query.ListEphemerals _, Query.ListQuotas _, Query.CheckPermission _ -> null;
+        };
     }
 }

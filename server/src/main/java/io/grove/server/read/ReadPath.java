@@ -88,9 +88,13 @@ public final class ReadPath {
 
     /** The mode of the watch that a successful read registers. */
     public static WatchMode watchMode(Query.OfPath query) {
-        if (query instanceof Query.Exists) {
-            return WatchMode.ONE_SHOT_EXISTS;
-        }
-        return query instanceof Query.Get ? WatchMode.ONE_SHOT_DATA : WatchMode.ONE_SHOT_CHILDREN;
+        return switch (query) {
+            case Query.Exists _ -> WatchMode.ONE_SHOT_EXISTS;
+            case Query.Get _ -> WatchMode.ONE_SHOT_DATA;
+            case Query.ListChildren _, Query.Scan _, Query.CountDescendants _ -> WatchMode.ONE_SHOT_CHILDREN;
+            case Query.ChildNames _, Query.LockHolders _, Query.GetAcl _ -> WatchMode.ONE_SHOT_CHILDREN;
+            case Query.GetQuota _, Query.ListQuotas _, Query.ListEphemerals _ -> WatchMode.ONE_SHOT_CHILDREN;
+            case Query.ListSessions _, Query.CheckPermission _ -> WatchMode.ONE_SHOT_CHILDREN;
+        };
     }
 }

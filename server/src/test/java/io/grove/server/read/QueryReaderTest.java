@@ -2,7 +2,6 @@ package io.grove.server.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grove.access.Duty;
 import io.grove.command.Command;
 import io.grove.machine.MachineState;
 import io.grove.server.history.KeptState;
@@ -13,16 +12,12 @@ import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply;
 import io.grove.testing.States;
 import io.grove.tree.Caller;
-import io.grove.tree.ChildFilter;
 import io.grove.tree.CreateMode;
-import io.grove.tree.Permission;
 import io.grove.tree.SessionId;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.OptionalInt;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class QueryReaderTest {
@@ -135,40 +130,6 @@ class QueryReaderTest {
         assertThat(batch.replies().subList(4, 10))
                 .allMatch(reply ->
                         reply instanceof Reply.Rejection rejection && rejection.reason() == RejectionReason.TOO_LARGE);
-    }
-
-    @Test
-    void everyQueryTypeGetsAReply() {
-        ZnodePath path = path("/a");
-        List<Query> queries = List.of(
-                new Query.Exists(path),
-                new Query.Get(path),
-                ChildrenReaderTest.all("/a"),
-                ScanReaderTest.scan("/a", OptionalInt.empty(), 0),
-                new Query.CountDescendants(path),
-                new Query.ChildNames(path, ChildFilter.ALL),
-                new Query.EphemeralPaths("/"),
-                new Query.LockHolders(path),
-                new Query.GetAcl(path),
-                new Query.GetQuota(path),
-                new Query.ListQuotas(path, Page.FIRST),
-                new Query.ListEphemerals(OWNER, path, Page.FIRST),
-                new Query.ListSessions(Page.FIRST, ""),
-                new Query.GetAccess(),
-                new Query.CheckPermission(Permission.READ, path, null),
-                new Query.CheckDuty(Duty.OBSERVE, null),
-                new Query.Batch(List.of()));
-
-        assertThat(queries.stream().<Class<?>>map(Object::getClass))
-                .as("one example of each query")
-                .containsExactlyInAnyOrderElementsOf(kinds(Query.class).toList());
-        assertThat(queries).allSatisfy(query -> assertThat(read(query)).isNotNull());
-    }
-
-    private static Stream<Class<?>> kinds(Class<?> type) {
-        return type.isSealed()
-                ? Stream.of(type.getPermittedSubclasses()).flatMap(QueryReaderTest::kinds)
-                : Stream.of(type);
     }
 
     private Reply read(Query query) {
