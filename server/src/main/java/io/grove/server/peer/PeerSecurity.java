@@ -24,8 +24,7 @@ import java.util.stream.Stream;
 
 /**
  * Negotiates TLS or plaintext for gRPC connections to other members. A member that supports both gives gRPC each
- * address twice, TLS first: gRPC tries the list in order until a connection succeeds, and starts from the top on each
- * reconnect.
+ * address twice, TLS first, and {@link OrderedConnector} tries the list in order until a connection succeeds.
  */
 final class PeerSecurity implements InternalProtocolNegotiator.ProtocolNegotiator {
     private static final Attributes.Key<Boolean> IS_PLAIN = Attributes.Key.create("io.grove.plain");

@@ -30,6 +30,7 @@ final class PeerTarget {
         HostResolver.Lookup lookup = args -> PeerSecurity.addressesToTry(mode, route.addresses(target));
         return NettyChannelBuilder.forTarget(HostResolver.TARGET, PeerSecurity.credentials(tls))
                 .nameResolverFactory(HostResolver.provider(target.host(), target.host() + ":" + target.port(), lookup))
+                .defaultLoadBalancingPolicy(OrderedConnector.POLICY)
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MS);
     }
 }
