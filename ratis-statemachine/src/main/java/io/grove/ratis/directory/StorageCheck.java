@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * set aside, because an older snapshot or the log may replace it; the member refuses to start if data is then missing.
  */
 public final class StorageCheck {
-    private static final Logger LOG = LoggerFactory.getLogger("io.grove.ratis.folder.StorageCheck");
+    private static final Logger LOG = LoggerFactory.getLogger(StorageCheck.class);
     /**
      * How far the term is raised when the last term and vote are lost. No ensemble gets that far in a hundred years,
      * even at five elections a second.
@@ -68,6 +68,7 @@ public final class StorageCheck {
     private long run(IntConsumer entryBytes) throws IOException, StartRejectedException {
         OptionalLong storedTerm = checkVote();
         checkConfiguration();
+        discardBootstrapList();
         long snapshotIndex = SnapshotFiles.newestIntact(snapshots);
         LongSummaryStatistics terms = new LongSummaryStatistics();
         SnapshotName.list(List.of(snapshots)).stream()
@@ -173,6 +174,15 @@ public final class StorageCheck {
         if (!isKnown(bytes) && !isNewer(bytes)) {
             throw damaged(file, "no longer contains the member list that was written to it");
         }
+    }
+
+    /**
+     * Until its first member list is applied, Ratis keeps the list that it was started with in a file, and fails with
+     * an untyped error if that file is damaged or differs at the next start. The {@link StorageGuard} decides on the
+     * initial members, so the file is never needed.
+     */
+    private void discardBootstrapList() throws IOException {
+        Files.deleteIfExists(current.resolve("raft-meta.bootstrap"));
     }
 
     /**

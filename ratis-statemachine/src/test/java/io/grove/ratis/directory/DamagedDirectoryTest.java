@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -167,6 +168,33 @@ class DamagedDirectoryTest {
 
         assertThat(start()).isEqualTo("started");
         assertThat(LogEntryProto.parseFrom(Files.readAllBytes(file))).isEqualTo(entry);
+    }
+
+    /** Ratis keeps the initial members in a file of its own until the first election. */
+    @Test
+    void aMemberStartsWithAnEmptiedBootstrapFile() throws Exception {
+        settings = new RatisSettings(
+                "damaged",
+                settings.self(),
+                List.of(settings.selfMember(), TestPeers.next("n2"), TestPeers.next("n3")),
+                "127.0.0.1",
+                settings.storage(),
+                settings.timing(),
+                PeerTls.OFF,
+                PeerRoute.NONE);
+        DurableFiles.deleteTree(data);
+        TestMember alone = new TestMember(settings);
+        alone.node.start();
+        alone.node.close();
+        Files.write(group("current").resolve("raft-meta.bootstrap"), new byte[0], StandardOpenOption.TRUNCATE_EXISTING);
+
+        TestMember back = new TestMember(settings);
+        back.node.start();
+        try {
+            assertThat(back.node.membership().voters()).hasSize(3);
+        } finally {
+            back.node.close();
+        }
     }
 
     /** Ratis replaces its metadata files with empty ones when it can't write. The member must survive that. */
