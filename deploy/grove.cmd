@@ -16,11 +16,11 @@ exit /b 2
 :find_java
 set "_grove_java=java.exe"
 if defined JAVA_HOME set "_grove_java=%JAVA_HOME:"=%\bin\java.exe"
-rem "java -fullversion" is fast, because it starts no JVM. It prints a line such as: openjdk full version "17.0.15+6"
+rem "java -fullversion" is fast, because it starts no JVM. It prints a line such as: openjdk full version "25.0.3+9"
 set "_grove_version=0"
 for /f "tokens=2-4" %%a in ('call "%_grove_java%" -fullversion 2^>^&1') do if "%%a"=="full" set "_grove_version=%%~c"
-for /f "delims=.+-" %%a in ("%_grove_version%") do if %%a GEQ 17 goto run
->&2 echo grove: Java 17 or newer is needed; set JAVA_HOME, or put java on the PATH
+for /f "delims=.+-" %%a in ("%_grove_version%") do if %%a GEQ 25 goto run
+>&2 echo grove: Java 25 or newer is needed; set JAVA_HOME, or put java on the PATH
 exit /b 2
 
 :run
@@ -33,7 +33,7 @@ rem WindowsArguments.java compares this variable with the arguments, to detect c
 set GROVE_COMMAND_LINE=%*
 "%_grove_java%" -XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow ^
   --enable-native-access=ALL-UNNAMED --enable-final-field-mutation=ALL-UNNAMED -XX:TieredStopAtLevel=1 ^
-  -Xmx%GROVE_HEAP% -ea:io.grove... -Dfile.encoding=UTF-8 -Djdk.console=java.base ^
+  -Xmx%GROVE_HEAP% -ea:io.grove... ^
   "-Djava.util.logging.config.file=%_grove_home%\conf\logging.properties" %_grove_flags% ^
   -cp "%_grove_home%\lib\*" io.grove.tools.GroveMain %*
 exit /b %ERRORLEVEL%

@@ -37,7 +37,7 @@ class LauncherFlagsTest {
         write("proc/meminfo", "MemTotal:       16777216 kB");
         write("proc/self/cgroup", "0::/");
         Files.writeString(home.resolve("lib/grove-x.jar"), "");
-        useJava("17.0.15");
+        useJava("25.0.3");
         Path java = Files.writeString(home.resolve("java/bin/java"), """
                 #!/bin/sh
                 case "$*" in *Rehearsal\\ *) env > "$0.env" ;; esac
@@ -209,6 +209,17 @@ class LauncherFlagsTest {
                 .doesNotContain("-Da=member", "-Xmx2g");
     }
 
+    @Test
+    void anOlderJavaIsRejected() throws Exception {
+        useJava("21.0.8");
+
+        assertThat(printed(2, Map.of(), "status"))
+                .singleElement()
+                .asString()
+                .startsWith("grove: Java 25 or newer is needed")
+                .endsWith("is version 21.0.8");
+    }
+
     /** Until a JDK is installed, macOS has a {@code java} that only prints an error. */
     @Test
     void aJavaThatFailsIsReportedInOneLine() throws Exception {
@@ -218,7 +229,7 @@ class LauncherFlagsTest {
         assertThat(printed(2, Map.of(), "status"))
                 .singleElement()
                 .asString()
-                .startsWith("grove: Java 17 or newer is needed")
+                .startsWith("grove: Java 25 or newer is needed")
                 .endsWith("Unable to locate a Java Runtime.");
     }
 
@@ -298,9 +309,9 @@ class LauncherFlagsTest {
     /** Class data sharing (CDS) archives are kept, because creating one takes seconds. */
     @Test
     void oneArchiveStaysForEachMajorVersionOfJavaUntilTheJarsChange() throws Exception {
-        assertThat(archivesAfterACommandWith("17.0.15")).containsExactly("17.0.15");
-        assertThat(archivesAfterACommandWith("25")).containsExactlyInAnyOrder("17.0.15", "25");
-        assertThat(archivesAfterACommandWith("25.0.3")).containsExactlyInAnyOrder("17.0.15", "25.0.3");
+        assertThat(archivesAfterACommandWith("26.0.1")).containsExactly("26.0.1");
+        assertThat(archivesAfterACommandWith("25")).containsExactlyInAnyOrder("26.0.1", "25");
+        assertThat(archivesAfterACommandWith("25.0.3")).containsExactlyInAnyOrder("26.0.1", "25.0.3");
 
         Files.writeString(home.resolve("lib/grove-x.jar"), "changed");
 
