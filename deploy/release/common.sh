@@ -10,8 +10,7 @@ version="$(sed -n 's:^  <version>\(.*\)</version>:\1:p' "$checkout/pom.xml")"
 name="grove-$version"
 # Debian sorts a tilde before everything else, so 1.0.0~SNAPSHOT counts as older than 1.0.0.
 debian_version="${version//-/\~}"
-package="grove_${debian_version}_all.deb"
-usual_jdk=/usr/lib/jvm/temurin-25-jdk-amd64
+package="grove_${debian_version}_amd64.deb"
 timestamp="$(sed -n 's:.*<project.build.outputTimestamp>\(.*\)<.*:\1:p' "$checkout/pom.xml")"
 SOURCE_DATE_EPOCH="$(date -d "$timestamp" +%s)"
 export SOURCE_DATE_EPOCH
@@ -40,6 +39,12 @@ timed() {
   echo "release: $1 ..."
   "${@:2}" || fail "$1 failed"
   echo "release: $1 took $((SECONDS - began)) s"
+}
+
+# Sets RELEASE_JDK, unless it is set, to the JDK on the PATH.
+find_jdk() {
+  : "${RELEASE_JDK:=$(java -XshowSettings:properties -version 2>&1 | sed -n 's/^ *java.home = //p')}"
+  export RELEASE_JDK
 }
 
 # Runs a command, and prints its output only if it fails.
