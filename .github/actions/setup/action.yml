@@ -17,7 +17,6 @@ runs:
         overwrite-settings: false
     - shell: bash
       run: |
-        echo "RELEASE_JDK=$JAVA_HOME" >>"$GITHUB_ENV"
         maven="$(bash .ci/maven "$RUNNER_TEMP/maven")"
         echo "$maven/bin" >>"$GITHUB_PATH"
     - uses: actions/setup-go@v6
