@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 final class DiskMonitor implements AutoCloseable {
     // The logger keeps the name that operators already know, instead of the class name.
-    private static final Logger LOG = LoggerFactory.getLogger("io.grove.ratis.DiskWatch");
+    private static final Logger LOG = LoggerFactory.getLogger(DiskMonitor.class);
     private static final long PROBE_MS_MAX = 1_000;
     private static final long CHECK_MS_MAX = 500;
 

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 final class LeadershipMonitor implements AutoCloseable {
     // The logger keeps the name that operators already know, instead of the class name.
-    private static final Logger LOG = LoggerFactory.getLogger("io.grove.ratis.LeadershipWatch");
+    private static final Logger LOG = LoggerFactory.getLogger(LeadershipMonitor.class);
 
     private final LeadershipListener listener;
     private final RaftPeerId self;

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /** Runs the periodic tasks of a running log: the disk, lock and leader monitors, and the snapshots. */
 final class RaftMaintenance implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger("io.grove.ratis.Chores");
+    private static final Logger LOG = LoggerFactory.getLogger(RaftMaintenance.class);
     private static final long TASK_PERIOD_MS = 200;
     /** While the log and the role do not change, the tasks run once a second. The failure checks never slow down. */
     private static final int IDLE_PERIODS = 5;

@@ -87,7 +87,7 @@ final class RatisLog {
     }
 
     /**
-     * Must be called when this member no longer leads. Ratis then replies to all pending requests, but 3.3.0 forgets
+     * Must be called when this member no longer leads. Ratis then replies to all pending requests, but 3.3.1 forgets
      * the entry that it is applying at that moment: its counter of pending requests is already closed (RB-16).
      */
     void rejectPending() {

@@ -145,7 +145,7 @@ final class RatisProperties {
         RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(properties, SizeInBytes.valueOf(256L << 10));
         // By default, while a follower is still appending a request, it treats any other request with the same first
         // index as a duplicate: it drops that request's entries, yet acknowledges them all
-        // (ServerImplUtils.NavigableIndices in 3.3.0). A leader that resends after an inconsistency would count entries
+        // (ServerImplUtils.NavigableIndices in 3.3.1). A leader that resends after an inconsistency would count entries
         // that are on no disk (RB-02).
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
         // The default waits up to 5 s between attempts, which would delay a member that comes back.

@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  */
 final class StepDownMonitor {
     // Operators know the logger by this name.
-    private static final Logger LOG = LoggerFactory.getLogger("io.grove.ratis.StepDownWatch");
+    private static final Logger LOG = LoggerFactory.getLogger(StepDownMonitor.class);
 
     private final RaftServer.Division division;
     private final Followers followers;

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RatisLogTest {
-    /** RB-16: Ratis 3.3.0 forgets the entry that it is applying while it steps down. */
+    /** RB-16: Ratis 3.3.1 forgets the entry that it is applying while it steps down. */
     @Test
     void proposalToWhichRatisNeverRepliesIsRejected(@TempDir Path directory) throws Exception {
         try (PlayedPeers peers = new PlayedPeers(directory, new SocketRpcType())) {

@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
  * only lack a file descriptor, and the next run retries. The disk probe detects a disk that stays broken.
  */
 final class DirectoryTask implements Runnable {
-    private static final Logger LOG = LoggerFactory.getLogger("io.grove.server.FolderTask");
+    private static final Logger LOG = LoggerFactory.getLogger(DirectoryTask.class);
 
     private final Runnable task;
     private boolean isFailing;

@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
  * throw anywhere.
  */
 final class ApplicationCode {
-    private static final Logger LOG = LoggerFactory.getLogger("io.grove.client.recipe.ProgramCode");
+    private static final Logger LOG = LoggerFactory.getLogger(ApplicationCode.class);
 
     private ApplicationCode() {}
 

@@ -28,7 +28,7 @@ final class AllocatedBytes implements AutoCloseable {
         }
     }
 
-    /** Returns the bytes allocated since the JVM started. Requires Java 17.0.9 or later. */
+    /** Returns the bytes allocated since the JVM started. */
     long total() throws IOException, JMException {
         return (Long) connector
                 .getMBeanServerConnection()

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * Thread-safe; linking never waits for a deletion.
  */
 public final class HistoryDirectory {
-    private static final Logger LOG = LoggerFactory.getLogger("io.grove.ratis.folder.HistoryFolder");
+    private static final Logger LOG = LoggerFactory.getLogger(HistoryDirectory.class);
 
     /** The history takes at most 1/n of its volume. */
     private static final int VOLUME_FRACTION = 10;

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * torn record, which is safe because it was never acknowledged, and rejects any other damage.
  */
 public final class LogCheck {
-    private static final Logger LOG = LoggerFactory.getLogger("io.grove.ratis.folder.LogCheck");
+    private static final Logger LOG = LoggerFactory.getLogger(LogCheck.class);
     /**
      * The most bytes after a bad record that can still be a torn write. This is more than Ratis can have written
      * without an fsync.

@@ -28,7 +28,7 @@ public final class LogFiles {
     /** The factor by which the log may exceed its size limit while a follower receives a snapshot. */
     static final int BEHIND_FACTOR = 4;
 
-    private static final Logger LOG = LoggerFactory.getLogger("io.grove.ratis.folder.LogFiles");
+    private static final Logger LOG = LoggerFactory.getLogger(LogFiles.class);
     private static final Pattern NAME = Pattern.compile("log_(?:inprogress_(\\d{1,18})|(\\d{1,18})-(\\d{1,18}))");
 
     private LogFiles() {}

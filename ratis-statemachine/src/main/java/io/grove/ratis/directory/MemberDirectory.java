@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * directory.
  */
 public final class MemberDirectory {
-    private static final Logger LOG = LoggerFactory.getLogger("io.grove.ratis.folder.MemberFolder");
+    private static final Logger LOG = LoggerFactory.getLogger(MemberDirectory.class);
 
     /** How long shutdown waits for a write in progress, so that a stalled disk cannot block it. */
     private static final long WRITE_MS = 2_000;

@@ -38,7 +38,7 @@ public record MemberMemory(
 
     static final String FILE = "grove.memory";
 
-    private static final Logger LOG = LoggerFactory.getLogger("io.grove.ratis.folder.MemberMemory");
+    private static final Logger LOG = LoggerFactory.getLogger(MemberMemory.class);
     private static final String FORMAT = "2";
 
     /** Reads the memory from the data directory; {@link #NOTHING} if it is missing or damaged. */

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * thread-safe.
  */
 public final class MemberNote {
-    private static final Logger LOG = LoggerFactory.getLogger("io.grove.ratis.folder.MemberNote");
+    private static final Logger LOG = LoggerFactory.getLogger(MemberNote.class);
 
     private final Path file;
     private final String owner;

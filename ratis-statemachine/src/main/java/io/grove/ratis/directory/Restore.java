@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * Its content is part of the group id, so that initial members with different backups do not communicate at all.
  */
 public final class Restore {
-    private static final Logger LOG = LoggerFactory.getLogger("io.grove.ratis.folder.Restore");
+    private static final Logger LOG = LoggerFactory.getLogger(Restore.class);
     private static final int BUFFER_BYTES = 256 << 10;
 
     /** The term and index of the restored snapshot, which precede any entry that an election may add to the log. */

@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
  * that lag. A file with its final name is complete and on disk.
  */
 public final class SnapshotFiles {
-    private static final Logger LOG = LoggerFactory.getLogger("io.grove.ratis.folder.SnapshotFiles");
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotFiles.class);
     private static final int BUFFER_BYTES = 256 << 10;
     /** The fewest snapshots to keep, because the older one may be in transfer to another member. */
     private static final int KEPT_MIN = 2;

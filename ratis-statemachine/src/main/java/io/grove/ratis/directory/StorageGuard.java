@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * files) and {@code history/} (the {@link HistoryDirectory}).
  */
 public final class StorageGuard implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger("io.grove.ratis.folder.StorageGuard");
+    private static final Logger LOG = LoggerFactory.getLogger(StorageGuard.class);
 
     private final RatisSettings settings;
     private final Path directory;

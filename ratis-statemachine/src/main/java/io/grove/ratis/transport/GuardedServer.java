@@ -29,7 +29,7 @@ import org.apache.ratis.util.ProtoUtils;
 import org.apache.ratis.util.function.CheckedSupplier;
 
 /**
- * Handles Raft RPCs from other members, and closes the races in which Ratis 3.3.0 has checked a condition but not yet
+ * Handles Raft RPCs from other members, and closes the races in which Ratis 3.3.1 has checked a condition but not yet
  * acted on it. Ratis guards its state with one lock, the division's monitor. These steps begin under that lock:
  *
  * <ul>

@@ -13,7 +13,7 @@ import org.apache.ratis.server.RaftServer;
 
 /**
  * A marker file beside the log that exists during a log truncation, which removes entries that a new leader does not
- * have. Ratis 3.3.0 deletes files, shortens one and renames it; a crash in between leaves what looks like damage
+ * have. Ratis 3.3.1 deletes files, shortens one and renames it; a crash in between leaves what looks like damage
  * (RB-14). With this file the member completes the truncation at its next start.
  */
 public final class LogCut {

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class SilenceRule {
     // Operators know the logger by this name.
-    private static final Logger LOG = LoggerFactory.getLogger("io.grove.ratis.Watchdog");
+    private static final Logger LOG = LoggerFactory.getLogger(SilenceRule.class);
 
     private static final long WARNING_INTERVAL_MS = 10_000;
 

@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * clock may have been wrong, however, so backups are ordered by the zxids in the files.
  */
 final class BackupDirectory {
-    private static final Logger LOG = LoggerFactory.getLogger("io.grove.server.backup.BackupFolder");
+    private static final Logger LOG = LoggerFactory.getLogger(BackupDirectory.class);
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
     private static final int SPACE_CHECK_BYTES = 4 << 20;

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /** Builds the console's error responses, in the same format as the errors of JSON calls. */
 final class Rejections {
-    private static final Logger LOG = LoggerFactory.getLogger("io.grove.server.console.Refusals");
+    private static final Logger LOG = LoggerFactory.getLogger(Rejections.class);
     private static final String AUTH_FAILED = "AUTH_FAILED";
     private static final int BUSY_SECONDS = 5;
 
@@ -122,7 +122,8 @@ final class Rejections {
     }
 
     /** Parses the {@code path} parameter. If it is invalid, sends a rejection to the receiver and returns null. */
-    @Nullable ZnodePath path(Visit visit, Consumer<HttpReply> receiver) {
+    @Nullable
+    ZnodePath path(Visit visit, Consumer<HttpReply> receiver) {
         try {
             return new ZnodePath(visit.parameter("path", "/"));
         } catch (IllegalArgumentException e) {

@@ -9,9 +9,7 @@ import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.RecvByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.channel.ServerChannel;
 import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
-import io.grpc.netty.shaded.io.netty.channel.epoll.EpollEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollServerSocketChannel;
-import io.grpc.netty.shaded.io.netty.channel.nio.NioEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
@@ -23,35 +21,20 @@ import java.util.concurrent.TimeUnit;
  * The threads that read and write client connections. Each connection belongs to one of them, and the data of its
  * streams is encoded there: any other thread would have to wake two threads instead of one.
  */
-@SuppressWarnings("deprecation") // Older supported gRPC versions bundle Netty 4.1, which lacks the newer APIs.
 public final class EventLoops implements AutoCloseable {
     private static final long CLOSE_MS = 500;
-
-    /**
-     * Netty 4.1 cannot run {@link FairEventLoop}. Only grove-test may run on that version, and then schedules tenants
-     * without fairness.
-     */
-    private static final boolean IS_NETTY_4_1 = EventLoopGroup.class.getResource("IoEventLoop.class") == null;
 
     private final EventLoopGroup accepting = group("grove-accept", 1);
     private final EventLoopGroup serving =
             group("grove-io", Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
 
     private static EventLoopGroup group(String name, int threads) {
-        var names = new DefaultThreadFactory(name, true);
-        if (!IS_NETTY_4_1) {
-            return FairEventLoop.group(threads, names);
-        }
-        // With a conditional expression, JDK 25 would refer to the common superclass, which Netty 4.1 lacks.
-        if (Epoll.isAvailable()) {
-            return new EpollEventLoopGroup(threads, names);
-        }
-        return new NioEventLoopGroup(threads, names);
+        return FairEventLoop.group(threads, new DefaultThreadFactory(name, true));
     }
 
     /** Returns an executor for a connection's thread that {@linkplain FairTenantExecutor schedules tenants fairly}. */
     public static Executor fairExecutorOf(EventExecutor thread) {
-        return !IS_NETTY_4_1 && thread instanceof FairEventLoop loop ? loop.fairExecutor() : thread;
+        return thread instanceof FairEventLoop loop ? loop.fairExecutor() : thread;
     }
 
     /**
@@ -62,6 +45,7 @@ public final class EventLoops implements AutoCloseable {
         private final RecvByteBufAllocator buffers = new AdaptiveRecvByteBufAllocator().maxMessagesPerRead(1);
 
         @Override
+        @SuppressWarnings("deprecation") // Netty's interface still requires this return type.
         public Handle newHandle() {
             return buffers.newHandle();
         }
@@ -72,7 +56,7 @@ public final class EventLoops implements AutoCloseable {
         return builder.bossEventLoopGroup(accepting)
                 .workerEventLoopGroup(serving)
                 .channelFactory(() -> listener(limit))
-                .withChildOption(ChannelOption.RCVBUF_ALLOCATOR, new OneBuffer());
+                .withChildOption(ChannelOption.RECVBUF_ALLOCATOR, new OneBuffer());
     }
 
     /** A server of any other protocol that uses these threads. */
@@ -80,7 +64,7 @@ public final class EventLoops implements AutoCloseable {
         return new ServerBootstrap()
                 .group(accepting, serving)
                 .channelFactory(() -> listener(limit))
-                .childOption(ChannelOption.RCVBUF_ALLOCATOR, new OneBuffer());
+                .childOption(ChannelOption.RECVBUF_ALLOCATOR, new OneBuffer());
     }
 
     private static ServerChannel listener(ConnectionLimit limit) {

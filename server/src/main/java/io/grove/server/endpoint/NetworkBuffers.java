@@ -35,7 +35,7 @@ public record NetworkBuffers(
         ServerMeters meters,
         Map<EventLoop, LongSupplier> clocks) {
     // Operators know the logger by this name.
-    private static final Logger LOG = LoggerFactory.getLogger("io.grove.server.endpoint.Transit");
+    private static final Logger LOG = LoggerFactory.getLogger(NetworkBuffers.class);
 
     private static final long BYTES_MIN = 32 << 20;
 

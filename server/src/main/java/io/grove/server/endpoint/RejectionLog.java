@@ -13,6 +13,7 @@ import org.slf4j.LoggerFactory;
  * to debug level.
  */
 public final class RejectionLog {
+    // Operators set the level of this logger by its name, which the manual gives.
     private static final Logger LOG = LoggerFactory.getLogger("io.grove.server.endpoint.RefusalLog");
 
     private RejectionLog() {}

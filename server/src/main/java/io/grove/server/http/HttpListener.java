@@ -8,7 +8,8 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.ChannelPipeline;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.FixedRecvByteBufAllocator;
-import io.grpc.netty.shaded.io.netty.channel.nio.NioEventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import io.grpc.netty.shaded.io.netty.util.concurrent.Future;
@@ -18,7 +19,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** A port with its own threads and connection limit, so that its clients cannot delay another port's clients. */
-@SuppressWarnings("deprecation") // Older supported gRPC versions bundle Netty 4.1, which has only the deprecated APIs.
 public final class HttpListener implements AutoCloseable {
     /**
      * The maximum size of one socket read, all of which is decoded and queued in memory. Netty's largest read holds a
@@ -34,7 +34,8 @@ public final class HttpListener implements AutoCloseable {
 
     /** Creates the listener with this name and number of threads; no port is bound yet. */
     public HttpListener(String name, int threads) {
-        loops = new NioEventLoopGroup(threads, new DefaultThreadFactory(name, true));
+        loops = new MultiThreadIoEventLoopGroup(
+                threads, new DefaultThreadFactory(name, true), NioIoHandler.newFactory());
     }
 
     /**
@@ -47,7 +48,7 @@ public final class HttpListener implements AutoCloseable {
         ChannelFuture binding = new ServerBootstrap()
                 .group(loops)
                 .channel(NioServerSocketChannel.class)
-                .childOption(ChannelOption.RCVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(READ_BYTES_MAX))
+                .childOption(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(READ_BYTES_MAX))
                 .childHandler(new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel channel) {

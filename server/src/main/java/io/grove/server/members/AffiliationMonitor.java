@@ -26,7 +26,7 @@ public final class AffiliationMonitor {
     public static final long PERIOD_MS = 500;
 
     // The logger's name differs from the class name, because operators already know it.
-    private static final Logger LOG = LoggerFactory.getLogger("io.grove.server.members.BelongingWatch");
+    private static final Logger LOG = LoggerFactory.getLogger(AffiliationMonitor.class);
 
     private final Newcomer.Rules rules;
     private final MemberAdministration administration;

@@ -27,7 +27,7 @@ public final class ReplicasMonitor {
     public static final long PERIOD_MS = 2_000;
 
     // The logger's name differs from the class name, because operators already know it.
-    private static final Logger LOG = LoggerFactory.getLogger("io.grove.server.members.ReplicasWatch");
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicasMonitor.class);
 
     /** A non-leader queries Kubernetes only once per this many ticks. */
     private static final int FOLLOWER_TICKS = 15;

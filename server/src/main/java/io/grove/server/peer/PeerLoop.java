@@ -2,10 +2,11 @@ package io.grove.server.peer;
 
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
-import io.grpc.netty.shaded.io.netty.channel.epoll.EpollEventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.epoll.EpollIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollSocketChannel;
-import io.grpc.netty.shaded.io.netty.channel.nio.NioEventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.concurrent.Executor;
@@ -27,18 +28,10 @@ final class PeerLoop implements Executor {
     private static final long CHECK_MS = 10;
     private static final long CLOSE_MS = 500;
 
-    private final DefaultThreadFactory threads = new DefaultThreadFactory("grove-peer-grpc", true);
-
-    private final EventLoopGroup loop = newLoop(threads);
-
-    @SuppressWarnings("deprecation") // Older supported gRPC versions bundle Netty 4.1, with only the deprecated API.
-    private static EventLoopGroup newLoop(DefaultThreadFactory threads) {
-        // With a conditional expression, JDK 25 would refer to the common superclass, which Netty 4.1 lacks.
-        if (Epoll.isAvailable()) {
-            return new EpollEventLoopGroup(1, threads);
-        }
-        return new NioEventLoopGroup(1, threads);
-    }
+    private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(
+            1,
+            new DefaultThreadFactory("grove-peer-grpc", true),
+            Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
 
     /** Makes a connection and its calls use this thread. */
     NettyChannelBuilder serve(NettyChannelBuilder connection) {

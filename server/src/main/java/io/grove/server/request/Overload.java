@@ -28,11 +28,6 @@ public enum Overload {
     WATCHES_BYTES,
     /** Watch streams of the member. */
     WATCH_STREAMS,
-    /**
-     * Never reported: when too many states are retained for paged reads, one is evicted instead. The label stays for
-     * existing dashboards.
-     */
-    PAGED_READS,
     /** Scans of the member. */
     SCANS,
     /** Backups of the member. */

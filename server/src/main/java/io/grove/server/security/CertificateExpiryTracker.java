@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * and the trusted CAs that {@link TrustedCas#needed} selects. Thread-safe.
  */
 final class CertificateExpiryTracker {
-    private static final Logger LOG = LoggerFactory.getLogger("io.grove.server.security.CertificateEnds");
+    private static final Logger LOG = LoggerFactory.getLogger(CertificateExpiryTracker.class);
     private static final Duration WARNED_BEFORE = Duration.ofDays(30);
     private static final Duration WARNED_AGAIN = Duration.ofDays(1);
 

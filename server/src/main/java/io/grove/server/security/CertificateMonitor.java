@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class CertificateMonitor implements AutoCloseable {
     // The logger's name differs from the class name, because operators already know it.
-    private static final Logger LOG = LoggerFactory.getLogger("io.grove.server.security.CertificateWatch");
+    private static final Logger LOG = LoggerFactory.getLogger(CertificateMonitor.class);
 
     private final Ticker ticker;
     private final CertificateExpiryTracker ends = new CertificateExpiryTracker();

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * exponential backoff, so that peers cannot fill the log. Thread-safe.
  */
 public final class RejectionLog {
-    private static final Logger LOG = LoggerFactory.getLogger("io.grove.server.security.RefusalLog");
+    private static final Logger LOG = LoggerFactory.getLogger(RejectionLog.class);
     private static final int REASONS_MAX = 100;
     private static final int REASON_CHARS_MAX = 500;
     private static final long FIRST_NS = TimeUnit.SECONDS.toNanos(1);

@@ -8,7 +8,7 @@ import org.slf4j.LoggerFactory;
 /** Logs and counts jumps of the machine's clock: it was set, or the machine was suspended. Used by one thread. */
 public final class ClockMonitor {
     // The logger's name differs from the class name, because operators already know it.
-    private static final Logger LOG = LoggerFactory.getLogger("io.grove.server.time.ClockWatch");
+    private static final Logger LOG = LoggerFactory.getLogger(ClockMonitor.class);
 
     private static final long JUMP_MIN_MS = 1_000;
     /** If the wall clock and the monotonic clock are read further apart than this, the comparison is skipped. */

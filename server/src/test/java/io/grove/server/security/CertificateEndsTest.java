@@ -22,7 +22,7 @@ class CertificateEndsTest {
     private static final TlsFiles FILES =
             new TlsFiles(Path.of("m1.crt"), Path.of("m1.key"), Path.of("ca.crt"), null, null);
 
-    private final Logger logger = (Logger) LoggerFactory.getLogger("io.grove.server.security.CertificateEnds");
+    private final Logger logger = (Logger) LoggerFactory.getLogger(CertificateExpiryTracker.class);
     private final ListAppender<ILoggingEvent> log = new ListAppender<>();
     private final CertificateExpiryTracker ends = new CertificateExpiryTracker();
 

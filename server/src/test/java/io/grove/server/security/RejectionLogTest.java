@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 class RejectionLogTest {
     private static final int SECONDS_OF_A_DAY = 86_400;
 
-    private final Logger logger = (Logger) LoggerFactory.getLogger("io.grove.server.security.RefusalLog");
+    private final Logger logger = (Logger) LoggerFactory.getLogger(RejectionLog.class);
     private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
     private long seconds = 5;
     private final RejectionLog log = new RejectionLog(new Ticker() {

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /** Handles calls about members, which bypass the pipeline: submit, respond once, measure. */
 final class MemberCallResponses {
-    private static final Logger LOG = LoggerFactory.getLogger("io.grove.server.endpoint.grpc.MemberCallAnswers");
+    private static final Logger LOG = LoggerFactory.getLogger(MemberCallResponses.class);
 
     private final ServerMeters meters;
     private final Ticker ticker;

@@ -165,9 +165,6 @@ public final class RequestBytes {
         }
         try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
             return in.readNBytes(most + 1);
-        } catch (StackOverflowError manyEmptyParts) {
-            // Java 17 recurses for each concatenated gzip stream, which can overflow the stack.
-            throw new IOException("gzip with too many parts", manyEmptyParts);
         }
     }
 }

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /** Handles every unary call: translate, submit, respond once, measure. */
 final class UnaryResponses {
-    private static final Logger LOG = LoggerFactory.getLogger("io.grove.server.endpoint.grpc.UnaryAnswers");
+    private static final Logger LOG = LoggerFactory.getLogger(UnaryResponses.class);
 
     private final ServerMeters meters;
     private final Ticker ticker;

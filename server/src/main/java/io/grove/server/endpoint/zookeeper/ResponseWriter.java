@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * member. ZooKeeper's clients understand no other signal.
  */
 final class ResponseWriter {
-    private static final Logger LOG = LoggerFactory.getLogger("io.grove.server.endpoint.zookeeper.AnswerWriter");
+    private static final Logger LOG = LoggerFactory.getLogger(ResponseWriter.class);
     private static final int EVENT_XID = -1;
     private static final int PING_XID = -2;
     private static final int EVENT_HEADER_BYTES = 32;

@@ -212,7 +212,7 @@ final class DemandingClientsTest {
         create("/much", new byte[900_000]);
         ListAppender<ILoggingEvent> log = new ListAppender<>();
         log.start();
-        Logger logger = (Logger) LoggerFactory.getLogger("io.grove.server.endpoint.zookeeper.AnswerWriter");
+        Logger logger = (Logger) LoggerFactory.getLogger(ResponseWriter.class);
         logger.setLevel(Level.INFO);
         logger.addAppender(log);
         logger.setAdditive(false);

@@ -24,7 +24,7 @@ import picocli.CommandLine.Command;
 
 /**
  * A training run of everything that members do, in this process: three members on loopback, with a little of each
- * workload. The launcher runs it in a JVM that records the loaded classes, and with Java 25 also the hottest methods,
+ * workload. The launcher runs it in a JVM that records the loaded classes and the hottest methods,
  * with which the members' JVMs then start.
  */
 @Command(

@@ -243,7 +243,7 @@ final class JsonRequest {
 
     /**
      * Rejects an unpaired surrogate, which UTF-8 cannot encode, so that the text would change. Gson does this itself
-     * from 2.15 on, but a project that uses {@code grove-test} may select an older version.
+     * from 2.15 on, but Spring Boot imposes 2.14 on projects that use {@code grove-test}.
      */
     private String whole(String text) throws InvalidException {
         for (int i = 0; i < text.length(); ) {
