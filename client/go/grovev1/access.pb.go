@@ -667,7 +667,7 @@ type GetAccessResponse struct {
 	ClosedPaths []*ClosedPath `protobuf:"bytes,5,rep,name=closed_paths,json=closedPaths,proto3" json:"closed_paths,omitempty"`
 	// The tenants, by name.
 	Tenants []*Tenant `protobuf:"bytes,6,rep,name=tenants,proto3" json:"tenants,omitempty"`
-	// The token issuers in the settings of the responding member. Not set by members of earlier versions.
+	// The token issuers in the settings of the responding member.
 	TokenIssuers  *TokenIssuers `protobuf:"bytes,7,opt,name=token_issuers,json=tokenIssuers,proto3" json:"token_issuers,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -1107,33 +1107,29 @@ type GetStatusResponse struct {
 	NotReady string `protobuf:"bytes,18,opt,name=not_ready,json=notReady,proto3" json:"not_ready,omitempty"`
 	// The ports of this member that require no authentication.
 	OpenPorts []*OpenPort `protobuf:"bytes,19,rep,name=open_ports,json=openPorts,proto3" json:"open_ports,omitempty"`
-	// Signs of trouble at this member. Not set by members of earlier versions.
+	// Signs of trouble at this member.
 	Health *Health `protobuf:"bytes,20,opt,name=health,proto3" json:"health,omitempty"`
 	// The ensemble's random id, which distinguishes it from other ensembles with the same name. Empty while the member
-	// does not know it, and from earlier versions.
+	// does not know it.
 	Ensemble string `protobuf:"bytes,21,opt,name=ensemble,proto3" json:"ensemble,omitempty"`
-	// Memory that the replicated state needs, in bytes, computed from its content. 0 from members of earlier versions.
+	// Memory that the replicated state needs, in bytes, computed from its content.
 	StateBytes int64 `protobuf:"varint,22,opt,name=state_bytes,json=stateBytes,proto3" json:"state_bytes,omitempty"`
 	// Writes that grow the state beyond this size are rejected: the smallest `state.bytes.max` of any member, as far as
-	// this member knows. 0 from members of earlier versions.
+	// this member knows.
 	StateBytesMax int64 `protobuf:"varint,23,opt,name=state_bytes_max,json=stateBytesMax,proto3" json:"state_bytes_max,omitempty"`
-	// The commit from which the server was built, with `-dirty` if the checkout had changes, or `unknown`. Empty from
-	// members of earlier versions.
+	// The commit from which the server was built, with `-dirty` if the checkout had changes, or `unknown`.
 	Commit string `protobuf:"bytes,24,opt,name=commit,proto3" json:"commit,omitempty"`
 	// Whether a migration from ZooKeeper is in progress, during which the ensemble serves no clients.
 	Moving bool `protobuf:"varint,25,opt,name=moving,proto3" json:"moving,omitempty"`
-	// How far back this member's history goes. Not set before the first write, or by earlier versions.
+	// How far back this member's history goes. Not set before the first write.
 	History *HistoryReach `protobuf:"bytes,26,opt,name=history,proto3" json:"history,omitempty"`
-	// Where the caller finds the members of its zone. Set if the request names a zone. Not set by members of earlier
-	// versions.
+	// Where the caller finds the members of its zone. Set if the request names a zone.
 	ZoneAdvice *ZoneAdvice `protobuf:"bytes,27,opt,name=zone_advice,json=zoneAdvice,proto3" json:"zone_advice,omitempty"`
-	// How the member is set up. Set if the request asks for it and the caller has the duty OBSERVE. Not set by members of
-	// earlier versions.
+	// How the member is set up. Set if the request asks for it and the caller has the duty OBSERVE.
 	Setup *MemberSetup `protobuf:"bytes,28,opt,name=setup,proto3" json:"setup,omitempty"`
-	// The results of the member's self-checks. Set if the request asks for it. Not set by members of earlier versions.
+	// The results of the member's self-checks. Set if the request asks for it.
 	Checks *MemberChecks `protobuf:"bytes,29,opt,name=checks,proto3" json:"checks,omitempty"`
-	// The resources for which this member reserves headroom for the clients of failed members. Empty from members of
-	// earlier versions.
+	// The resources for which this member reserves headroom for the clients of failed members.
 	Capacities    []*Capacity `protobuf:"bytes,30,rep,name=capacities,proto3" json:"capacities,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1478,8 +1474,7 @@ type MemberChecks struct {
 	Certificates []*CertificateExpiry `protobuf:"bytes,4,rep,name=certificates,proto3" json:"certificates,omitempty"`
 	// Whether the checksums of the member's data were verified for this response.
 	DataVerified bool `protobuf:"varint,5,opt,name=data_verified,json=dataVerified,proto3" json:"data_verified,omitempty"`
-	// Whether the member's elections wait for voters with slow disks. Members of earlier versions give up after one
-	// election timeout.
+	// Whether the member's elections wait for voters with slow disks.
 	WaitsForSlowVoters bool `protobuf:"varint,6,opt,name=waits_for_slow_voters,json=waitsForSlowVoters,proto3" json:"waits_for_slow_voters,omitempty"`
 	unknownFields      protoimpl.UnknownFields
 	sizeCache          protoimpl.SizeCache
@@ -2212,7 +2207,7 @@ type LoadShare struct {
 	Excess int64 `protobuf:"varint,4,opt,name=excess,proto3" json:"excess,omitempty"`
 	// For a session: the client's self-reported name.
 	ClientName string `protobuf:"bytes,5,opt,name=client_name,json=clientName,proto3" json:"client_name,omitempty"`
-	// How many of the requests are writes, an estimate. Members of earlier versions omit it.
+	// How many of the requests are writes, an estimate.
 	Writes *int64 `protobuf:"varint,6,opt,name=writes,proto3,oneof" json:"writes,omitempty"`
 	// For a session that is connected to the responding member: the client's network address.
 	Address string `protobuf:"bytes,7,opt,name=address,proto3" json:"address,omitempty"`

@@ -38,8 +38,8 @@ type LockServiceClient interface {
 	// `TreeService.Create`; BAD_ARGUMENTS if the path is in use with different `permits` or another of Grove's recipes,
 	// or if the session's contender has different `permits`, `value` or `recipe`; NO_NODE if the contender was deleted
 	// during the call (if the contenders' name prefixes differ, this is reported only when the queue advances or `wait`
-	// has passed); TOO_LARGE if the path has over 1,000 children with other name prefixes; UNIMPLEMENTED if the leader is
-	// of an earlier release. The metadata of an error has `waiting_token` if the contender is known to remain.
+	// has passed); TOO_LARGE if the path has over 1,000 children with other name prefixes. The metadata of an error has
+	// `waiting_token` if the contender is known to remain.
 	Lock(ctx context.Context, in *LockRequest, opts ...grpc.CallOption) (*LockResponse, error)
 	// Deletes the session's contender with this token, whether it holds the lock or waits. Succeeds if there is no such
 	// contender. Needs READ and DELETE on the path. Errors: BAD_ARGUMENTS, also if the session has this token at another
@@ -101,8 +101,8 @@ type LockServiceServer interface {
 	// `TreeService.Create`; BAD_ARGUMENTS if the path is in use with different `permits` or another of Grove's recipes,
 	// or if the session's contender has different `permits`, `value` or `recipe`; NO_NODE if the contender was deleted
 	// during the call (if the contenders' name prefixes differ, this is reported only when the queue advances or `wait`
-	// has passed); TOO_LARGE if the path has over 1,000 children with other name prefixes; UNIMPLEMENTED if the leader is
-	// of an earlier release. The metadata of an error has `waiting_token` if the contender is known to remain.
+	// has passed); TOO_LARGE if the path has over 1,000 children with other name prefixes. The metadata of an error has
+	// `waiting_token` if the contender is known to remain.
 	Lock(context.Context, *LockRequest) (*LockResponse, error)
 	// Deletes the session's contender with this token, whether it holds the lock or waits. Succeeds if there is no such
 	// contender. Needs READ and DELETE on the path. Errors: BAD_ARGUMENTS, also if the session has this token at another

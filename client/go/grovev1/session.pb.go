@@ -1297,13 +1297,12 @@ type Opened struct {
 	// Largest number of ephemerals of the session; 0 means no limit.
 	EphemeralsMax int64 `protobuf:"varint,9,opt,name=ephemerals_max,json=ephemeralsMax,proto3" json:"ephemerals_max,omitempty"`
 	// How long the member waits for a leader to confirm a heartbeat before it ends the stream with NO_LEADER. A client
-	// switches to another member if its member has sent nothing for this time while a heartbeat was pending. Not set by
-	// members of earlier versions, which acknowledge heartbeats without a confirmation.
+	// switches to another member if its member has sent nothing for this time while a heartbeat was pending.
 	ConfirmationLimit *durationpb.Duration `protobuf:"bytes,10,opt,name=confirmation_limit,json=confirmationLimit,proto3" json:"confirmation_limit,omitempty"`
 	// The client addresses of all members, as `host:port`. Empty if the caller may not read `/zookeeper/config`.
 	Members []string `protobuf:"bytes,11,rep,name=members,proto3" json:"members,omitempty"`
 	// Where the client finds the members of its zone. Set if the client has named a zone and may read
-	// `/zookeeper/config`. Not set by members of earlier versions.
+	// `/zookeeper/config`.
 	ZoneAdvice    *ZoneAdvice `protobuf:"bytes,12,opt,name=zone_advice,json=zoneAdvice,proto3" json:"zone_advice,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2113,8 +2112,7 @@ func (x *HeartbeatAck) GetZoneAdvice() *ZoneAdvice {
 	return nil
 }
 
-// The member has lost or regained contact with a leader. Only members of version 0.2 and earlier send it. Later members
-// let requests wait, and end the stream when the session's confirmation limit has passed.
+// Only a member that is too old for this protocol sends it. A client must then leave that member.
 type ContactChanged struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Whether it has contact.
@@ -2280,7 +2278,7 @@ type OpenSessionResponse struct {
 	Session *SessionCredential `protobuf:"bytes,2,opt,name=session,proto3" json:"session,omitempty"`
 	// The timeout that applies.
 	Timeout *durationpb.Duration `protobuf:"bytes,3,opt,name=timeout,proto3" json:"timeout,omitempty"`
-	// The first lease, as in `HeartbeatResponse`. Members of earlier releases leave it 0: send a heartbeat instead.
+	// The first lease, as in `HeartbeatResponse`.
 	LeaseMs       int32 `protobuf:"varint,4,opt,name=lease_ms,json=leaseMs,proto3" json:"lease_ms,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2566,7 +2564,7 @@ type WriteRequest struct {
 	// A different request with a used number is never applied, and fails with DUPLICATE_WRITE. In two cases a member
 	// detects only another kind of operation, another created path, or other kinds of operations in a commit, and
 	// otherwise returns the first result: if the member has loaded that result from a snapshot, when it restarted or
-	// caught up, or if a member of an earlier release has received the first request.
+	// caught up.
 	WriteNumber int64 `protobuf:"varint,2,opt,name=write_number,json=writeNumber,proto3" json:"write_number,omitempty"`
 	// The write.
 	//

@@ -271,9 +271,8 @@ func (CreateParents) EnumDescriptor() ([]byte, []int) {
 type Turn int32
 
 const (
-	// Unknown, because there is no watch: none was requested, the member is of an earlier version, a watch limit is
-	// reached, the caller may not read the znode and its parent, or the queue may have contenders of other names or
-	// kinds. List the children instead.
+	// Unknown, because there is no watch: none was requested, a watch limit is reached, the caller may not read the znode
+	// and its parent, or the queue may have contenders of other names or kinds. List the children instead.
 	Turn_TURN_UNSPECIFIED Turn = 0
 	// The znode must wait for earlier znodes. NODE_TURN follows when it reaches the front of the queue.
 	Turn_TURN_OF_OTHERS Turn = 1
@@ -457,8 +456,6 @@ type CreateRequest struct {
 	// on a session stream, with a sequential mode, and outside a commit.
 	Turn *TurnWatch `protobuf:"bytes,9,opt,name=turn,proto3" json:"turn,omitempty"`
 	// The version of the new znode, 0 to 999,999,999,999,999: for continuing the versions of a deleted or moved znode.
-	// This field and the next are rejected with BAD_ARGUMENTS before feature level 2. Members of earlier versions ignore
-	// both, so check the `stat` of the response.
 	FirstVersion int64 `protobuf:"varint,10,opt,name=first_version,json=firstVersion,proto3" json:"first_version,omitempty"`
 	// The sequence number of the znode's first child, in the same range as `first_version`; the znode's cversion begins
 	// at twice this number. Not for ephemerals. A container with a number above 0 is treated as having had children:
@@ -3735,7 +3732,7 @@ type CommitOperation_ListChildren struct {
 }
 
 type CommitOperation_Add struct {
-	// Adds to the number in a znode. Members of earlier versions reject the commit with BAD_ARGUMENTS.
+	// Adds to the number in a znode.
 	Add *AddRequest `protobuf:"bytes,10,opt,name=add,proto3,oneof"`
 }
 

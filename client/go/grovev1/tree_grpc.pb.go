@@ -61,9 +61,8 @@ type TreeServiceClient interface {
 	// Sets the data of a znode. Needs WRITE. Errors: BAD_ARGUMENTS, TOO_LARGE, NO_NODE, NO_AUTH, QUOTA_EXCEEDED,
 	// BAD_VERSION.
 	Set(ctx context.Context, in *SetRequest, opts ...grpc.CallOption) (*SetResponse, error)
-	// Adds to the number in a znode, and returns the sum. Needs READ and WRITE. Errors: UNIMPLEMENTED before feature
-	// level 2, BAD_ARGUMENTS, NO_NODE, NO_AUTH, BAD_ARGUMENTS when the data is not a number or the sum is out of range,
-	// QUOTA_EXCEEDED.
+	// Adds to the number in a znode, and returns the sum. Needs READ and WRITE. Errors: BAD_ARGUMENTS, NO_NODE, NO_AUTH,
+	// BAD_ARGUMENTS when the data is not a number or the sum is out of range, QUOTA_EXCEEDED.
 	Add(ctx context.Context, in *AddRequest, opts ...grpc.CallOption) (*AddResponse, error)
 	// Returns whether a znode exists. Needs READ if it does. Errors: BAD_ARGUMENTS, NO_AUTH.
 	Exists(ctx context.Context, in *ExistsRequest, opts ...grpc.CallOption) (*ExistsResponse, error)
@@ -335,9 +334,8 @@ type TreeServiceServer interface {
 	// Sets the data of a znode. Needs WRITE. Errors: BAD_ARGUMENTS, TOO_LARGE, NO_NODE, NO_AUTH, QUOTA_EXCEEDED,
 	// BAD_VERSION.
 	Set(context.Context, *SetRequest) (*SetResponse, error)
-	// Adds to the number in a znode, and returns the sum. Needs READ and WRITE. Errors: UNIMPLEMENTED before feature
-	// level 2, BAD_ARGUMENTS, NO_NODE, NO_AUTH, BAD_ARGUMENTS when the data is not a number or the sum is out of range,
-	// QUOTA_EXCEEDED.
+	// Adds to the number in a znode, and returns the sum. Needs READ and WRITE. Errors: BAD_ARGUMENTS, NO_NODE, NO_AUTH,
+	// BAD_ARGUMENTS when the data is not a number or the sum is out of range, QUOTA_EXCEEDED.
 	Add(context.Context, *AddRequest) (*AddResponse, error)
 	// Returns whether a znode exists. Needs READ if it does. Errors: BAD_ARGUMENTS, NO_AUTH.
 	Exists(context.Context, *ExistsRequest) (*ExistsResponse, error)
