@@ -15,8 +15,8 @@ import java.util.Objects;
  * connection, well before the token expires, and at least every minute. A client without a session calls it for each
  * request. A source that gets tokens from an issuer should therefore cache each token for part of its lifetime.
  *
- * <p>The source runs on its own thread, and may block; the thread is interrupted shortly before the request timeout.
- * Calls can overlap if several clients share the source, or if it ignores the interrupt.
+ * <p>The source runs on its own virtual thread, and may block; the thread is interrupted shortly before the request
+ * timeout. Calls can overlap if several clients share the source, or if it ignores the interrupt.
  */
 @FunctionalInterface
 public interface TokenSource {

@@ -77,7 +77,7 @@ public final class PendingRequest<T> {
 
     /** Whether the application, rather than the library, made this request. */
     public boolean isFromApplication() {
-        return lifetime != Lifetime.STREAM;
+        return !isStreamScoped();
     }
 
     /** Whether the request waits for its response until the session ends. */

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * The heartbeats of one open stream: when the next is due, how a response affects the {@link Lease}, and when to leave
  * the member. Used on the event loop.
  *
- * <p>A member acknowledges a heartbeat only after a leader has confirmed it, and waits for that at most its confirmation
- * limit.
+ * <p>A member acknowledges a heartbeat only after a leader has confirmed it, and waits for that at most its
+ * confirmation limit.
  */
 final class Heartbeats {
     private static final long CONTACT_GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
