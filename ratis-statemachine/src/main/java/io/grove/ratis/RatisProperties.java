@@ -51,7 +51,7 @@ final class RatisProperties {
                 settings.listenHost(),
                 settings.selfMember().raftPort(),
                 timing.requestTimeoutMs(),
-                new SilenceRule(timing.electionTimeoutMaxMs(), timing.peerSilenceMs()),
+                new SilenceRule(timing.electionTimeoutMaxMs()),
                 2 * entryBytesMax(settings.storage().log()) + (8 << 20),
                 () -> {
                     appendReceived.run();

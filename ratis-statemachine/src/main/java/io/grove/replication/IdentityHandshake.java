@@ -14,8 +14,22 @@ import java.util.UUID;
  * @param sender the sending member
  * @param receiver the member that the sender wants to reach; empty in a response, and if the sender knows only an
  *     address
+ * @param protocol the sender's version of the protocol between members; 0 from 0.3.0 and older releases, see
+ *     {@link Baseline}
  */
-public record IdentityHandshake(Identity sender, Optional<Receiver> receiver) {
+public record IdentityHandshake(Identity sender, Optional<Receiver> receiver, int protocol) {
+    private static final int PROTOCOL = 1;
+
+    /** A handshake of this release. */
+    public IdentityHandshake(Identity sender, Optional<Receiver> receiver) {
+        this(sender, receiver, PROTOCOL);
+    }
+
+    /** Whether the handshake alone shows that the sender runs a supported release. */
+    public boolean statesProtocol() {
+        return protocol > 0;
+    }
+
     /**
      * A member as the sender's list has it.
      *
@@ -55,7 +69,8 @@ public record IdentityHandshake(Identity sender, Optional<Receiver> receiver) {
                         pair("admission", sender.admission()),
                         pair("raft", member.raftAddress()),
                         pair("peer", member.peerAddress()),
-                        pair("client", member.clientAddress()))
+                        pair("client", member.clientAddress()),
+                        pair("protocol", protocol))
                 + receiver.map(to -> String.join(
                                 "&",
                                 "",
@@ -106,7 +121,8 @@ public record IdentityHandshake(Identity sender, Optional<Receiver> receiver) {
                         .map(id -> new Receiver(
                                 new MemberId(id),
                                 Long.parseLong(value(values, "to.admission")),
-                                Boolean.parseBoolean(value(values, "to.voter")))));
+                                Boolean.parseBoolean(value(values, "to.voter")))),
+                Integer.parseInt(values.getOrDefault("protocol", "0")));
     }
 
     private static String value(Map<String, String> values, String key) {

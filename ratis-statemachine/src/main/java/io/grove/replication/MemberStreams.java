@@ -1,7 +1,6 @@
 package io.grove.replication;
 
 import java.io.IOException;
-import java.util.Optional;
 
 /** Streams between members on the Raft port, secured like its other connections. Thread-safe. */
 public interface MemberStreams {
@@ -10,7 +9,7 @@ public interface MemberStreams {
      * interrupt.
      *
      * @param handshake passed to the {@link Acceptor} of the other member
-     * @throws IOException when the member is unreachable, rejects the stream, or runs a version without such streams
+     * @throws IOException when the member is unreachable, or with its reason when it rejects the stream
      */
     MemberStream open(MemberId member, byte[] handshake) throws IOException;
 
@@ -21,10 +20,16 @@ public interface MemberStreams {
     @FunctionalInterface
     interface Acceptor {
         /** Rejects every stream. */
-        Acceptor NONE = handshake -> Optional.empty();
+        Acceptor NONE = handshake -> {
+            throw new IOException("this member accepts no streams yet");
+        };
 
-        /** The service for the stream that begins with this handshake; empty to reject it. */
-        Optional<Service> serviceFor(byte[] handshake) throws IOException;
+        /**
+         * The service for the stream that begins with this handshake.
+         *
+         * @throws IOException to reject the stream; the other member receives the reason
+         */
+        Service serviceFor(byte[] handshake) throws IOException;
     }
 
     /** Serves a stream of another member. */

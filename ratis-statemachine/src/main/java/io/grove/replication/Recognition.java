@@ -4,8 +4,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -13,11 +11,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Checks, on both ports, that the peer of a connection is the expected member, and reports each mismatch. Both sides
- * check, each against its own data directory and member list.
- *
- * <p>Members of earlier versions send no identity handshake. A caller without a handshake is rejected only if the
- * member that it claims to be responded with a handshake when this member last connected to it. Thread-safe; its lock
- * is a leaf lock.
+ * check, each against its own data directory and member list. Thread-safe; its lock is a leaf lock.
  */
 public final class Recognition {
     private static final Logger LOG = LoggerFactory.getLogger(Recognition.class);
@@ -30,7 +24,7 @@ public final class Recognition {
 
     private final Self self;
     private final LongSupplier nanos;
-    private final Set<MemberId> handshakeSenders = ConcurrentHashMap.newKeySet();
+    private final Baseline baseline;
 
     private final Map<String, Long> logged = new LinkedHashMap<>();
     private final Map<Member, Long> callers = new LinkedHashMap<>();
@@ -57,6 +51,12 @@ public final class Recognition {
     public Recognition(Self self, LongSupplier nanos) {
         this.self = self;
         this.nanos = nanos;
+        this.baseline = new Baseline(nanos, this::mismatch);
+    }
+
+    /** The check of the peers' releases, whose rejections are reported as mismatches. */
+    public Baseline baseline() {
+        return baseline;
     }
 
     /** This member's member list. */
@@ -113,22 +113,13 @@ public final class Recognition {
 
     /**
      * Checks the response to a handshake.
-     * @param text the other side's handshake; empty from an earlier version
+     * @param text the other side's handshake
      * @return whether it is the member that was called
      */
-    public boolean recognises(IdentityHandshake sent, Optional<String> text) {
-        Optional<MemberId> called = sent.receiver().map(IdentityHandshake.Receiver::id);
-        if (text.isEmpty()) {
-            called.ifPresent(handshakeSenders::remove);
-            return true;
-        }
-        boolean isRight = parse(text.get())
+    public boolean recognises(IdentityHandshake sent, String text) {
+        return parse(text)
                 .filter(response -> isExpected(sent, response.sender()) && isMember(sent.sender(), response.sender()))
                 .isPresent();
-        if (isRight) {
-            called.ifPresent(handshakeSenders::add);
-        }
-        return isRight;
     }
 
     /**
@@ -141,16 +132,6 @@ public final class Recognition {
         String found =
                 parse(text).map(response -> response.sender().toString()).orElse("a process that is not a member");
         return mismatch(sentence(sent, "at " + address, found)).orElseThrow();
-    }
-
-    /** Why a caller without a handshake may not act as this member id; empty if it may. */
-    public Optional<String> rejectionWithoutHandshake(String member) {
-        if (handshakeSenders.stream()
-                .noneMatch(interceptor -> interceptor.value().equals(member))) {
-            return Optional.empty();
-        }
-        return mismatch("a process of an earlier version claims to be member " + member + " to " + self.identity()
-                + ", but member " + member + " ran a later version at the last contact");
     }
 
     private static boolean isExpected(IdentityHandshake handshake, Identity found) {

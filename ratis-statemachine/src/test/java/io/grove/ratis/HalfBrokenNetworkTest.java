@@ -122,14 +122,12 @@ class HalfBrokenNetworkTest {
     void aStreamToTheLeaderEndsWhenItsConnectionIsDeadButNotWhileTheLeaderIsBusy() throws Exception {
         start();
         TestMember follower = followers.get(0);
-        leader.node
-                .streams()
-                .accept(handshake -> Optional.of(stream -> {
-                    byte[] first = next(stream);
-                    disksContinue.join();
-                    stream.send(first);
-                    next(stream);
-                }));
+        leader.node.streams().accept(handshake -> stream -> {
+            byte[] first = next(stream);
+            disksContinue.join();
+            stream.send(first);
+            next(stream);
+        });
         try (MemberStream stream = follower.node.streams().open(new MemberId(group.idOf(leader)), new byte[0])) {
             stream.send(new byte[] {7});
             CompletableFuture<Object> echo = CompletableFuture.supplyAsync(() -> nextOrFailure(stream));

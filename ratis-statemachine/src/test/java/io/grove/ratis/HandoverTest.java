@@ -41,7 +41,7 @@ class HandoverTest {
     }
 
     @Test
-    void aVoterOfAnEarlierVersionIsPreferredToAStoppingVoter() {
+    void aVoterThatDoesNotRespondIsPreferredToAStoppingVoter() {
         List<Progress> voters = List.of(new Progress(A, 0, 0), new Progress(B, 5, 50));
 
         assertThat(Handover.successor(voters, Map.of(A, Standby.STOPPING, B, 0)))

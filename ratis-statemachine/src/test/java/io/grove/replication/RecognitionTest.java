@@ -78,7 +78,7 @@ class RecognitionTest {
 
         assertThat(rejection.isEmpty()).isEqualTo(isMember);
         assertThat(m1.mismatches()).isEqualTo(isMember ? 0 : 1);
-        assertThat(m1.recognises(m1.handshake(new MemberId(id)), Optional.of(response(other))))
+        assertThat(m1.recognises(m1.handshake(new MemberId(id)), response(other)))
                 .isEqualTo(isMember);
     }
 
@@ -86,7 +86,7 @@ class RecognitionTest {
     void handshakeResponseFromWrongMemberIsRejected() {
         String ofM3 = response(identity("m3", 7, "ours"));
 
-        assertThat(m1.recognises(m1.handshake(M2), Optional.of(ofM3))).isFalse();
+        assertThat(m1.recognises(m1.handshake(M2), ofM3)).isFalse();
         assertThat(m1.callFailed(m1.handshake(M2), "host", ofM3))
                 .contains(
                         "member m1 of", "called voter m2 at host", "reached member m3 (admission 7)", OURS.toString());
@@ -104,18 +104,6 @@ class RecognitionTest {
 
         assertThat(joining.rejectionOfCaller(m1.handshake(M2).encode(), "host")).isPresent();
         assertThat(joining.rejectionOfCaller(ofNewList.encode(), "host")).isEmpty();
-    }
-
-    @Test
-    void callWithoutHandshakeIsRejectedOnceMemberIsKnownToRunNewerVersion() {
-        assertThat(m1.rejectionWithoutHandshake("m2")).isEmpty();
-
-        assertThat(m1.recognises(m1.handshake(M2), Optional.of(response(identity("m2", 0, "ours")))))
-                .isTrue();
-        assertThat(m1.rejectionWithoutHandshake("m2")).isPresent();
-
-        assertThat(m1.recognises(m1.handshake(M2), Optional.empty())).isTrue();
-        assertThat(m1.rejectionWithoutHandshake("m2")).isEmpty();
     }
 
     @Test
@@ -137,7 +125,7 @@ class RecognitionTest {
     @Test
     void anUnreadableHandshakeIsRejected() {
         assertThat(m1.rejectionOfCaller("cluster=%", "host")).get().asString().contains("cannot read");
-        assertThat(m1.recognises(m1.handshake(M2), Optional.of("nothing"))).isFalse();
+        assertThat(m1.recognises(m1.handshake(M2), "nothing")).isFalse();
     }
 
     /** The data directories of all versions depend on this ID. */

@@ -73,7 +73,7 @@ final class Peers implements AutoCloseable {
         RatisNode log = replication.log();
         forwarder.onLoss(replication.core().peerInbox());
         forwarder.onLeaderLoss(log);
-        forwarder.prefer(log.streams());
+        forwarder.openWith(log.streams());
         forwarder.onRejection(replication.membership().removal()::rejected);
         tls.letIn(new KnownHosts(config.ensemble(), log, calls, ticker));
     }
@@ -106,8 +106,7 @@ final class Peers implements AutoCloseable {
                 core.peerInbox(),
                 log,
                 log,
-                replication.membership().administration(),
-                log.recognition());
+                replication.membership().administration());
         server = new PeerServer(
                 config,
                 tls,

@@ -258,7 +258,7 @@ public record RatisSettings(
      * @param electionTimeoutMaxMs see {@code electionTimeoutMinMs}; also how long a leader without a majority continues
      *     to lead, and the silence after which a connection is replaced
      * @param requestTimeoutMs how long each step of connecting, or a small RPC, may take
-     * @param peerSilenceMs a connection to a member of an earlier version is replaced after this silence
+     * @param peerSilenceMs after this silence, Ratis reports a follower as slow, or the ensemble as without a leader
      * @param transferMs time limit for a closing leader to transfer leadership
      * @param commitsEarly whether this member, as leader, lets followers commit without waiting for its commit index
      */

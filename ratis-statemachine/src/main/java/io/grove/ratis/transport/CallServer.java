@@ -8,6 +8,7 @@ import io.grove.ratis.transport.connection.Link;
 import io.grove.ratis.transport.connection.Probe;
 import io.grove.ratis.transport.connection.RaftCall;
 import io.grove.ratis.transport.connection.SocketStream;
+import io.grove.replication.IdentityHandshake;
 import io.grove.replication.MemberStreams;
 import io.grove.thread.Daemons;
 import java.io.BufferedInputStream;
@@ -183,14 +184,10 @@ final class CallServer {
 
     private void serve(Link link, Receipts receipts) throws IOException {
         DataInputStream in = new DataInputStream(new BufferedInputStream(link.in(), BUFFER_BYTES));
-        Frame request = Frame.read(in, settings.messageBytesMax());
-        if (!handshake.admits(request, link)) {
-            return;
-        }
-        if (request.code() == Handshake.HANDSHAKE) {
-            request = Frame.read(in, settings.messageBytesMax());
-        }
-        for (; ; request = Frame.read(in, settings.messageBytesMax())) {
+        IdentityHandshake caller = handshake.admit(Frame.read(in, settings.messageBytesMax()), link);
+        while (true) {
+            Frame request = Frame.read(in, settings.messageBytesMax());
+            handshake.requireSupported(caller, link);
             open.replace(link.channel(), Timestamp.currentTime());
             receipts.handling();
             if (request.code() == SocketStream.OPEN) {
@@ -215,9 +212,11 @@ final class CallServer {
     }
 
     private void serveStream(byte[] handshake, Link link, Receipts receipts) throws IOException {
-        Optional<MemberStreams.Service> service = acceptor.serviceFor(handshake);
-        if (service.isEmpty()) {
-            send(null, new IOException("this member accepts no stream from the sender"), link);
+        MemberStreams.Service service;
+        try {
+            service = acceptor.serviceFor(handshake);
+        } catch (IOException rejection) {
+            send(null, rejection, link);
             return;
         }
         link.out().write(Frame.encode(Frame.RESPONSE, new byte[0]));
@@ -229,7 +228,7 @@ final class CallServer {
             // messages.
             open.put(connection, Timestamp.currentTime());
             if (open.remove(link.channel()) != null && !isClosed) {
-                service.get().serve(stream);
+                service.serve(stream);
             }
         } finally {
             open.remove(connection);

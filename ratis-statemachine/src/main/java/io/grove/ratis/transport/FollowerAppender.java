@@ -269,9 +269,7 @@ final class FollowerAppender extends LogAppenderBase {
         open.await(heartbeatWaitMs());
         progress.polled();
         for (Frame reply = open.response(); reply != null; reply = open.response()) {
-            if (!notices.takeReply(reply)) {
-                onReply(RaftCall.APPEND_ENTRIES.response(reply));
-            }
+            onReply(RaftCall.APPEND_ENTRIES.response(reply));
         }
     }
 
@@ -297,7 +295,7 @@ final class FollowerAppender extends LogAppenderBase {
             sendLock.lock();
             try {
                 stream = open;
-                notices.offer(open);
+                notices.start();
             } finally {
                 sendLock.unlock();
             }

@@ -2,13 +2,11 @@ package io.grove.ratis.transport;
 
 import io.grove.ratis.transport.AppendWindow.Sent;
 import io.grove.ratis.transport.connection.EntryStream;
-import io.grove.ratis.transport.connection.Handshake;
 import io.grove.ratis.transport.connection.SpareLinks;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LogAppender;
@@ -91,14 +89,13 @@ final class FollowerHeartbeats {
         return sent;
     }
 
-    void onReply(Sent sent, AppendEntriesReplyProto reply) throws IOException {
-        onReply(reply.getServerReply(), sent.term(), reply.getTerm(), sent.nanos());
+    void onReply(Sent sent, AppendEntriesReplyProto reply) {
+        onReply(sent.term(), reply.getTerm(), sent.nanos());
         follower.updateLastRespondedAppendEntriesSendTime(sent.time());
     }
 
     /** Records the reply to any request that was first sent at this time, and in this term. */
-    void onReply(RaftRpcReplyProto reply, long term, long replyTerm, long nanos) throws IOException {
-        Handshake.requireFrom(follower.getId(), reply);
+    void onReply(long term, long replyTerm, long nanos) {
         replied = Timestamp.currentTime();
         follower.updateLastRpcResponseTime();
         roundBeats.onReply(nanos);

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Distinguishes successive members with the same id. Each added member gets an admission number, larger than all
  * earlier ones, in the member list and in its data directory; initial members have 0. A request carries its receiver's
  * number, and a vote request also its sender's. So if a replaced member's directory is put back, that member gives no
- * vote, acknowledges nothing, and is not elected. Members of older versions send no numbers, and are trusted.
+ * vote, acknowledges nothing, and is not elected.
  */
 public final class Incarnations {
     /** The admission number is not known yet, because the member was added just now, or by an older version. */
@@ -97,7 +97,7 @@ public final class Incarnations {
 
     /**
      * Rejects a request that is for another member, or from a member that was replaced. The {@code Handshake} does not
-     * suffice: earlier versions have none, and a connection may outlast a member list.
+     * suffice: a connection may outlast a member list.
      */
     void check(RaftServer.Division division, RaftRpcRequestProto head) throws IOException {
         if (!head.getReplyId().equals(division.getId().toByteString())) {

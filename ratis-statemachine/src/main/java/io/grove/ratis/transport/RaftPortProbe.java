@@ -20,9 +20,7 @@ import org.apache.ratis.util.Timestamp;
  * nothing: they outlive a firewall rule, a DNS change and a certificate. Thread-safe.
  */
 public final class RaftPortProbe {
-    /**
-     * The request code. An earlier version responds that it does not know the code, which also proves the connection.
-     */
+    /** The request code. */
     static final int CODE = 14;
 
     /**
@@ -71,7 +69,9 @@ public final class RaftPortProbe {
         try (PeerConnection connection = new PeerConnection(link, Entrance.WELCOME_BYTES_MAX)) {
             handshake.initiate(link, member.id(), timeoutMs);
             long identifiedMs = begun.elapsedTimeMs();
-            Frame unused = connection.ask(Frame.encode(CODE, new byte[PAYLOAD_BYTES]), timeoutMs);
+            byte[] _ = connection
+                    .ask(Frame.encode(CODE, new byte[PAYLOAD_BYTES]), timeoutMs)
+                    .response();
             return Math.min(connectedMs, Math.min(identifiedMs - connectedMs, begun.elapsedTimeMs() - identifiedMs));
         }
     }

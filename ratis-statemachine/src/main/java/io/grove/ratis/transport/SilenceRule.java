@@ -21,19 +21,13 @@ public final class SilenceRule {
     private static final long WARNING_INTERVAL_MS = 10_000;
 
     private final int limitMs;
-    private final int withoutReceiptsMs;
     private volatile int factor = 1;
     private final AtomicLong replacements = new AtomicLong();
     private final Map<RaftPeerId, Timestamp> warnings = new ConcurrentHashMap<>();
 
-    /**
-     * Takes the silence limits.
-     *
-     * @param withoutReceiptsMs applies to a member of an earlier version, which is silent until a message is complete
-     */
-    public SilenceRule(int limitMs, int withoutReceiptsMs) {
+    /** Takes the silence limit. */
+    public SilenceRule(int limitMs) {
         this.limitMs = limitMs;
-        this.withoutReceiptsMs = withoutReceiptsMs;
     }
 
     /**
@@ -50,10 +44,6 @@ public final class SilenceRule {
 
     long limitMs() {
         return (long) factor * limitMs;
-    }
-
-    long withoutReceiptsMs() {
-        return Math.max(limitMs(), withoutReceiptsMs);
     }
 
     /** Counts and logs a silent connection, and returns the exception that ends it. */

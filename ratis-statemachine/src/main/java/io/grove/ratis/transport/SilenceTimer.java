@@ -2,7 +2,6 @@ package io.grove.ratis.transport;
 
 import io.grove.ratis.transport.connection.EntryStream;
 import io.grove.ratis.transport.connection.Frame;
-import io.grove.ratis.transport.connection.Probe;
 import io.grove.ratis.transport.connection.Receipt;
 import io.grove.ratis.transport.connection.StreamMonitor;
 import java.io.IOException;
@@ -25,7 +24,6 @@ final class SilenceTimer implements StreamMonitor {
     private final Consumer<Receipt> receipts;
     private final LongFunction<IOException> stalled;
     private final Supplier<CompletableFuture<?>> connectAgain;
-    private boolean hasReceipts = true;
     private Timestamp heard = Timestamp.currentTime();
     private @Nullable Timestamp probed;
     private @Nullable CompletableFuture<?> replacement;
@@ -33,7 +31,7 @@ final class SilenceTimer implements StreamMonitor {
     /**
      * Starts timing a new connection.
      *
-     * @param probe a frame to which members of all versions respond immediately
+     * @param probe a frame to which the other member responds immediately
      * @param connectAgain opens a connection for the next user, within a time limit
      * @param stalled receives the length of the silence in milliseconds, and returns the exception to throw
      */
@@ -56,8 +54,7 @@ final class SilenceTimer implements StreamMonitor {
     }
 
     private long remainingMs() {
-        long limitMs = hasReceipts ? rule.limitMs() : rule.withoutReceiptsMs();
-        return limitMs / 2 - (probed == null ? heard : probed).elapsedTimeMs();
+        return rule.limitMs() / 2 - (probed == null ? heard : probed).elapsedTimeMs();
     }
 
     @Override
@@ -81,10 +78,6 @@ final class SilenceTimer implements StreamMonitor {
 
     @Override
     public boolean consumes(Frame frame) {
-        if (Probe.isRejection(frame)) {
-            hasReceipts = false;
-            return true;
-        }
         Receipt receipt = Receipt.of(frame);
         if (receipt != null) {
             receipts.accept(receipt);

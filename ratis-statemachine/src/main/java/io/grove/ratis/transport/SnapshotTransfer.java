@@ -55,8 +55,8 @@ final class SnapshotTransfer {
     private @Nullable InstallSnapshotRequestProto waiting;
 
     /**
-     * Whether the follower has sent a {@link Receipt}. Only then may a transfer be resumed: an earlier version sends
-     * none, and would lose its election timer on a repeated chunk.
+     * Whether the follower has sent a {@link Receipt}. Only then may a transfer be resumed: if it has not reached the
+     * follower, the next attempt should send the newest snapshot.
      */
     private boolean hasReceipts;
 
@@ -209,7 +209,7 @@ final class SnapshotTransfer {
         SentPart part = unacknowledged.remove();
         try {
             InstallSnapshotReplyProto reply = RaftCall.INSTALL_SNAPSHOT.response(response);
-            heartbeats.onReply(reply.getServerReply(), part.request().getLeaderTerm(), reply.getTerm(), part.nanos());
+            heartbeats.onReply(part.request().getLeaderTerm(), reply.getTerm(), part.nanos());
             progress.acknowledged();
             return reply;
         } catch (IOException rejected) {

@@ -75,7 +75,7 @@ public final class Standby {
      * Asks a voter to prepare.
      *
      * @return within a second, the number of voters that it reaches, or {@link #STOPPING}. It is 0 for a voter that
-     *     does not respond in time, has a slow disk, or runs an earlier version
+     *     does not respond in time, or has a slow disk
      */
     public CompletableFuture<Integer> ask(RaftPeerId voter) {
         return ask.apply(voter).exceptionally(unknown -> 0).completeOnTimeout(0, RESPONSE_MS, TimeUnit.MILLISECONDS);

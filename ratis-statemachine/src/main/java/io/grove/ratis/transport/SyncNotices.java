@@ -1,7 +1,6 @@
 package io.grove.ratis.transport;
 
 import io.grove.ratis.transport.connection.EntryStream;
-import io.grove.ratis.transport.connection.Frame;
 import io.grove.ratis.transport.connection.RaftCall;
 import java.io.IOException;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -9,7 +8,6 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
 
 /**
  * Notifies one follower of how far the leader's log is synced, if the follower can use that for an {@link EarlyCommit}.
@@ -23,8 +21,7 @@ final class SyncNotices {
     /** The header and term of all notices. */
     private AppendEntriesRequestProto template = AppendEntriesRequestProto.getDefaultInstance();
 
-    private boolean isOffered;
-    private volatile boolean isAccepted;
+    private volatile boolean isStarted;
     private volatile long sentIndex = RaftLog.INVALID_LOG_INDEX;
 
     SyncNotices(LogAppender appender, AppendMessages messages, SyncedLog log) {
@@ -33,31 +30,13 @@ final class SyncNotices {
         this.log = log;
     }
 
-    /**
-     * Asks whether the follower understands sync notices. Must precede all other requests on a new connection. Earlier
-     * versions reject the offer.
-     */
-    void offer(EntryStream open) throws IOException {
-        isAccepted = false;
+    /** Starts the notices on a new connection. */
+    void start() {
         sentIndex = RaftLog.INVALID_LOG_INDEX;
-        isOffered = log.isEnabled();
-        if (isOffered) {
+        if (log.isEnabled()) {
             template = messages.bareHeartbeat();
-            open.send(RaftCall.OFFER_SYNCED, Empty.getDefaultInstance());
+            isStarted = true;
         }
-    }
-
-    /**
-     * Consumes the follower's reply to {@link #offer}, which says whether it understands sync notices; returns false
-     * for any other reply.
-     */
-    boolean takeReply(Frame reply) {
-        if (!isOffered) {
-            return false;
-        }
-        isOffered = false;
-        isAccepted = reply.code() == Frame.RESPONSE;
-        return true;
     }
 
     /**
@@ -81,7 +60,7 @@ final class SyncNotices {
     private boolean isUseful() {
         RaftServer.Division leader = appender.getServer();
         RaftConfiguration list = leader.getRaftConf();
-        return isAccepted
+        return isStarted
                 && leader.getInfo().isLeaderReady()
                 && list.getLogEntryIndex()
                         <= Math.min(

@@ -87,10 +87,7 @@ public final class TrialElections {
     private boolean isSupported(
             RaftPeerId peer, RaftCall<RequestVoteRequestProto, BoolValue> call, RequestVoteRequestProto request) {
         try {
-            Frame response = calls.ask(peer, call, request);
-            // A member of an earlier version can only show that it is reachable, which has to do during an upgrade.
-            return response.isUnknownCode(call.code())
-                    || call.response(response).getValue();
+            return call.response(calls.ask(peer, call, request)).getValue();
         } catch (IOException e) {
             LOG.debug("event=trial_election_unanswered peer={} reason=\"{}\"", peer, e.toString());
             return false;

@@ -5,6 +5,7 @@ import io.grove.ratis.transport.connection.Frame;
 import io.grove.ratis.transport.connection.Handshake;
 import io.grove.ratis.transport.connection.PeerConnection;
 import io.grove.ratis.transport.connection.RaftCall;
+import io.grove.replication.FixedSelf;
 import io.grove.replication.MemberId;
 import io.grove.replication.Recognition;
 import java.io.IOException;
@@ -24,15 +25,17 @@ public final class PeerLine implements AutoCloseable {
 
     private final PeerConnection connection;
 
+    /** Connects to member n1 of an ensemble named "test", as member n2. */
     public PeerLine(int port) throws IOException {
         this(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+        handshake(FixedSelf.anyOf("n2"), new MemberId("n1"));
     }
 
     public PeerLine(InetSocketAddress address) throws IOException {
         connection = new PeerConnection(Dialer.plain(address, TIMEOUT_MS), 64 << 20);
     }
 
-    /** Performs the handshake as {@code sender}. A test that skips this call acts as a member of an earlier version. */
+    /** Performs the handshake as {@code sender}. */
     public void handshake(Recognition sender, MemberId receiver) throws IOException {
         new Handshake(sender).initiate(connection.link(), receiver, TIMEOUT_MS);
     }

@@ -3,7 +3,6 @@ package io.grove.ratis.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.grove.ratis.transport.connection.Dialer;
 import io.grove.ratis.transport.connection.Link;
 import io.grove.ratis.transport.connection.PeerConnection;
 import io.grove.ratis.transport.connection.RaftCall;
@@ -42,7 +41,7 @@ class SecuredTransportTest extends TransportTest {
     void membersNegotiateTlsOrPlaintext(Mode caller, Mode called, String spoken) throws Exception {
         TestTls here = TestTls.first(caller);
         CallServer there = start(here.other(called));
-        try (Link link = new Dialer(here, TIMEOUT_MS).open("127.0.0.1", there.address());
+        try (Link link = dial(here, there);
                 PeerConnection connection = new PeerConnection(link, 1_000)) {
             assertThat(connection
                             .ask(RaftCall.REQUEST_VOTE, REQUEST, TIMEOUT_MS)
@@ -57,11 +56,8 @@ class SecuredTransportTest extends TransportTest {
 
     @Test
     void plaintextCallerIsRejectedWithReason() throws Exception {
-        try (PeerConnection connection = connect(PeerTls.OFF, server())) {
-            assertThatThrownBy(() -> connection.ask(RaftCall.REQUEST_VOTE, REQUEST, TIMEOUT_MS))
-                    .hasMessageContaining("this member accepts only TLS");
-            assertThat(own.rejectedNext()).contains("it uses plaintext");
-        }
+        assertThatThrownBy(() -> connect(PeerTls.OFF, server())).hasMessageContaining("this member accepts only TLS");
+        assertThat(own.rejectedNext()).contains("it uses plaintext");
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.grove.ratis.transport.connection.Dialer;
 import io.grove.ratis.transport.connection.EntryStream;
 import io.grove.ratis.transport.connection.Frame;
+import io.grove.ratis.transport.connection.Handshake;
 import io.grove.ratis.transport.connection.Link;
 import io.grove.ratis.transport.connection.PeerConnection;
 import io.grove.ratis.transport.connection.Probe;
@@ -15,6 +16,7 @@ import io.grove.ratis.transport.connection.Receipt;
 import io.grove.ratis.transport.connection.SocketStream;
 import io.grove.ratis.transport.connection.SpareLinks;
 import io.grove.replication.FixedSelf;
+import io.grove.replication.MemberId;
 import io.grove.replication.MemberStream;
 import io.grove.replication.PeerRoute;
 import io.grove.replication.PeerTls;
@@ -31,7 +33,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -50,7 +51,7 @@ import org.junit.jupiter.api.Timeout;
 class TransportTest {
     private static final int BYTES_MAX = 1_000;
     static final int TIMEOUT_MS = 10_000;
-    private static final SilenceRule SILENCE = new SilenceRule(6 * TIMEOUT_MS, 6 * TIMEOUT_MS);
+    private static final SilenceRule SILENCE = new SilenceRule(6 * TIMEOUT_MS);
     static final RequestVoteRequestProto REQUEST =
             RequestVoteRequestProto.newBuilder().setCandidateTerm(7).build();
 
@@ -116,7 +117,18 @@ class TransportTest {
     }
 
     static PeerConnection connect(PeerTls security, CallServer to) throws IOException {
-        return new PeerConnection(new Dialer(security, TIMEOUT_MS).open("127.0.0.1", to.address()), BYTES_MAX);
+        return new PeerConnection(dial(security, to), BYTES_MAX);
+    }
+
+    static Link dial(PeerTls security, CallServer to) throws IOException {
+        Link link = new Dialer(security, TIMEOUT_MS).open("127.0.0.1", to.address());
+        try {
+            new Handshake(FixedSelf.anyOf("n2")).initiate(link, new MemberId("n1"), TIMEOUT_MS);
+            return link;
+        } catch (IOException e) {
+            link.close();
+            throw e;
+        }
     }
 
     private static RequestVoteRequestProto term(long term) {
@@ -231,16 +243,19 @@ class TransportTest {
     }
 
     private void echoFor(String handshake) {
-        server.acceptStreams(received -> Arrays.equals(received, handshake.getBytes(US_ASCII))
-                ? Optional.of(stream -> {
-                    while (true) {
-                        byte[] message = next(stream);
-                        synchronized (echo) {
-                            stream.send(message);
-                        }
+        server.acceptStreams(received -> {
+            if (!Arrays.equals(received, handshake.getBytes(US_ASCII))) {
+                throw new IOException("the sender is unknown");
+            }
+            return stream -> {
+                while (true) {
+                    byte[] message = next(stream);
+                    synchronized (echo) {
+                        stream.send(message);
                     }
-                })
-                : Optional.empty());
+                }
+            };
+        });
     }
 
     @Test
@@ -268,7 +283,7 @@ class TransportTest {
     void streamIsRejectedUnlessItsHandshakeIsAccepted() {
         assertThatThrownBy(() -> openStream("m2")).hasMessageContaining("accepts no stream");
         echoFor("m2");
-        assertThatThrownBy(() -> openStream("m9")).hasMessageContaining("accepts no stream");
+        assertThatThrownBy(() -> openStream("m9")).hasMessageContaining("the sender is unknown");
     }
 
     @Test
@@ -285,7 +300,7 @@ class TransportTest {
     }
 
     private EntryStream stream() throws Exception {
-        Link link = new Dialer(security(), TIMEOUT_MS).open("127.0.0.1", server.address());
+        Link link = dial(security(), server);
         // A small send buffer fills with little data.
         link.channel().setOption(StandardSocketOptions.SO_SNDBUF, BYTES_MAX);
         return stream(link);

@@ -94,11 +94,6 @@ public final class Census {
         return present.containsKey(member) ? load : new Load(0, load.limit());
     }
 
-    /** Whether no member has last reported that it lacks {@link MemberFacts#knowsPlainLockValues}. */
-    public boolean allowsPlainLockValues() {
-        return last.values().stream().allMatch(MemberFacts::knowsPlainLockValues);
-    }
-
     /** The last zone that a member has reported; empty for none. */
     public String zoneOf(MemberId member) {
         return Optional.ofNullable(last.get(member)).map(MemberFacts::zone).orElse("");

@@ -92,9 +92,8 @@ public final class DigestExchange {
      * A member's response.
      * @param digests its digests by zxid, as far as it has them
      * @param facts what it reports about itself
-     * @param listeners what the listeners have reported to it; present only from a leader, and not from earlier
-     *     versions
-     * @param clock its system clock; absent from earlier versions
+     * @param listeners what the listeners have reported to it; present only from a leader
+     * @param clock its system clock; absent from a member of another Raft group
      */
     public record Response(
             Map<Long, Long> digests,
@@ -105,7 +104,7 @@ public final class DigestExchange {
         public Response(Map<Long, Long> digests, int knownFeatureLevel) {
             this(
                     digests,
-                    new MemberFacts(knownFeatureLevel, 0, 0, "", false, Map.of(), false),
+                    new MemberFacts(knownFeatureLevel, 0, 0, "", false, Map.of()),
                     Optional.empty(),
                     Optional.empty());
         }
@@ -277,8 +276,8 @@ public final class DigestExchange {
     }
 
     /**
-     * Whether no further report from a member is awaited. That includes members that this one cannot hear about: a
-     * leader of an earlier version does not inform a listener about the other listeners.
+     * Whether no further report from a member is awaited. That includes members that this one cannot hear about:
+     * without a leader, a listener is not informed about the other listeners.
      */
     private boolean isKnown(MemberId member, Ensemble now) {
         boolean canHear =

@@ -12,8 +12,6 @@ import java.util.Map;
  * @param zone its zone, empty if it reports none
  * @param isReady whether it reports that it is ready for clients
  * @param loads its load by resource, empty if it reports none
- * @param knowsPlainLockValues whether it recognizes the contender of a repeated {@code Lock} call if its data is only
- *     the value
  */
 public record MemberFacts(
         int knownFeatureLevel,
@@ -21,5 +19,4 @@ public record MemberFacts(
         int requestBytesMax,
         String zone,
         boolean isReady,
-        Map<String, Load> loads,
-        boolean knowsPlainLockValues) {}
+        Map<String, Load> loads) {}

@@ -10,7 +10,6 @@ import io.grove.server.request.Query;
 import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply;
 import io.grove.server.request.Request;
-import io.grove.server.request.ServerResponse;
 import io.grove.server.session.OutboundFrame;
 import io.grove.server.time.Ticker;
 import io.grove.server.watch.Watch;
@@ -43,9 +42,6 @@ public final class LockCall extends WaitingCall {
 
     private static final Reply.Rejection TOO_LATE = Reply.Rejection.of(
             RejectionReason.NO_LEADER, "this member could not add the contender in time: repeat the request");
-    private static final Reply.Rejection EARLIER_LEADER = Reply.Rejection.of(
-            RejectionReason.UNIMPLEMENTED,
-            "the leader runs an earlier release, which has no Lock: upgrade all members");
 
     private final LockClaim claim;
     private final Ticker ticker;
@@ -141,10 +137,9 @@ public final class LockCall extends WaitingCall {
     private void create(MachineState seen) {
         Command creation = ContenderCreates.conditional(claim.creation(), seen.zxid());
         then(context.submit(new Request.Write(creation, claim.session())), response -> {
-            if (response.reply() instanceof Reply.Rejection rejection) {
+            if (response.reply() instanceof Reply.Rejection) {
                 // Keeping the write's zxid shows that the log has a denial, which is then not audited again.
-                Reply reply = ContenderCreates.wasNotEvaluated(rejection) ? EARLIER_LEADER : rejection;
-                finish(new ServerResponse(response.zxid(), response.writeZxid(), reply));
+                finish(response);
             } else if (((Reply.Written) response.reply()).result() instanceof Result.Created created) {
                 token = created.stat().czxid();
                 evaluate();

@@ -21,29 +21,17 @@ import java.util.OptionalLong;
  * @param note the number of permits, and the client's value to store in the contender
  * @param acl the ACL of the new znodes
  * @param afterZxid identifies the acquisition: no contender is created if the session has lost one since this zxid
- * @param storesKind whether the data of an exclusive contender begins with its kind even if it has a value
  */
 public record LockClaim(
-        Credential session,
-        ZnodePath queue,
-        Recipe recipe,
-        LockNote note,
-        Acl acl,
-        OptionalLong afterZxid,
-        boolean storesKind) {
+        Credential session, ZnodePath queue, Recipe recipe, LockNote note, Acl acl, OptionalLong afterZxid) {
     /** A claim of a client that does not identify its acquisitions. */
     public LockClaim(Credential session, ZnodePath queue, Recipe recipe, LockNote note, Acl acl) {
-        this(session, queue, recipe, note, acl, OptionalLong.empty(), false);
+        this(session, queue, recipe, note, acl, OptionalLong.empty());
     }
 
     /** The same claim, for the acquisition that began at this zxid. */
     public LockClaim after(long zxid) {
-        return new LockClaim(session, queue, recipe, note, acl, OptionalLong.of(zxid), storesKind);
-    }
-
-    /** The same claim, with the data that a member of an earlier release expects if the call is repeated there. */
-    public LockClaim forEarlierMembers() {
-        return new LockClaim(session, queue, recipe, note, acl, afterZxid, true);
+        return new LockClaim(session, queue, recipe, note, acl, OptionalLong.of(zxid));
     }
 
     /** The command that adds the contender to the queue. */
@@ -60,10 +48,7 @@ public record LockClaim(
     }
 
     private byte[] data() {
-        if (recipe != Recipe.LOCK) {
-            return note.name().getBytes(StandardCharsets.UTF_8);
-        }
-        return storesKind ? note.dataWithKind() : note.data();
+        return recipe == Recipe.LOCK ? note.data() : note.name().getBytes(StandardCharsets.UTF_8);
     }
 
     /** Whether an existing contender was created for the same request, by a member of any release. */

@@ -102,8 +102,7 @@ final class AffiliationRules {
     private static boolean haveAllResponded(Description self, List<Description> fellows) {
         Membership list = self.membership();
         Set<MemberId> agreeing = Stream.concat(Stream.of(self), fellows.stream())
-                .filter(member ->
-                        member.reportsEnsemble() && member.membership().index() == list.index())
+                .filter(member -> member.membership().index() == list.index())
                 .map(member -> member.self().id())
                 .collect(Collectors.toSet());
         return list.isSettled() && list.all().map(Member::id).allMatch(agreeing::contains);

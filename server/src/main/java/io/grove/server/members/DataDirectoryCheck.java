@@ -92,7 +92,6 @@ public final class DataDirectoryCheck {
         Description own = new Description(
                 log.identity(),
                 true,
-                true,
                 Optional.empty(),
                 new Membership(-1, false, last, List.of()),
                 List.of(),

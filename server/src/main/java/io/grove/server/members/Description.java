@@ -16,8 +16,6 @@ import java.util.UUID;
  * How a member describes itself and the membership.
  *
  * @param identity the member, with its configured addresses
- * @param reportsEnsemble whether its version reports its ensemble; for an earlier version, the identity is computed
- *     from the other fields
  * @param isAdmitted whether it has been admitted to the ensemble
  * @param leader the leader, as far as it knows
  * @param membership the membership, as far as it knows
@@ -27,11 +25,10 @@ import java.util.UUID;
  *     {@link MembershipLog#directories}
  * @param committed how much of the log the others are known to have had, see {@link MembershipLog#committed}
  * @param knownFeatureLevel the highest feature level that it supports
- * @param missesNoVote the opposite of {@link MembershipLog#hasLostVote}; false from earlier versions
+ * @param missesNoVote the opposite of {@link MembershipLog#hasLostVote}
  */
 public record Description(
         Identity identity,
-        boolean reportsEnsemble,
         boolean isAdmitted,
         Optional<MemberId> leader,
         Membership membership,
@@ -69,10 +66,9 @@ public record Description(
     }
 
     private boolean isWith(Identity own, Map<MemberId, Long> listed) {
-        boolean isKnown = reportsEnsemble || identity.affiliation().ensemble().isPresent();
         return groupId().equals(own.groupId())
                 && !disowns(own)
-                && !(isKnown && own.disowns(identity, listed.getOrDefault(self().id(), 0L)));
+                && !own.disowns(identity, listed.getOrDefault(self().id(), 0L));
     }
 
     boolean disowns(Identity other) {

@@ -188,8 +188,7 @@ final class LeaderChanges {
             try {
                 Description found = describe(member.peerAddress());
                 long listed = members.admissions().getOrDefault(member.id(), 0L);
-                return found.isAdmitted()
-                        && !(found.reportsEnsemble() && found.identity().admission() < listed);
+                return found.isAdmitted() && found.identity().admission() >= listed;
             } catch (ChangeRejectedException e) {
                 return false;
             }

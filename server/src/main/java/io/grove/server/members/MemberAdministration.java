@@ -76,7 +76,6 @@ public final class MemberAdministration {
     public Description describe() {
         return new Description(
                 members.identity(),
-                true,
                 members.isAdmitted(),
                 log.leadership().leader(),
                 members.membership(),

@@ -53,7 +53,7 @@ public final class DigestGrpcService extends DigestServiceGrpc.DigestServiceImpl
                 .setRequestBytesMax(facts.requestBytesMax())
                 .setZone(facts.zone())
                 .setReady(facts.isReady())
-                .setPlainLockValues(facts.knowsPlainLockValues());
+                .setPlainLockValues(true);
         facts.loads()
                 .forEach((resource, load) -> message.putLoads(
                         resource,

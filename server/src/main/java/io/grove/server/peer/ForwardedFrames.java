@@ -149,13 +149,12 @@ final class ForwardedFrames {
     }
 
     private void received(Activity activity, Consumer<ForwardResponse> onResponse) {
-        Set<SessionId> alive = sessions(activity.getSessionIdsList());
+        // A frame without a stamp carries only unverified heartbeats and pauses.
         if (activity.hasStamp()) {
+            Set<SessionId> alive = sessions(activity.getSessionIdsList());
             inbox.reportReceived(
                     new ActivityReport(activity.getStamp(), alive, activity.getUrgent()),
                     response -> onResponse.accept(message(response)));
-        } else {
-            inbox.activityReceived(alive);
         }
         activity.getUnverifiedList()
                 .forEach(heartbeat -> inbox.unverifiedReceived(new UnverifiedHeartbeat(

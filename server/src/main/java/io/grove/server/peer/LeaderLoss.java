@@ -99,6 +99,7 @@ final class LeaderLoss implements AutoCloseable {
                 .setHello(Hello.newBuilder()
                         .setCluster(ensemble.cluster())
                         .setMember(ensemble.self().value())
+                        // Members of 0.3.0 reject a request without this flag.
                         .setGreets(true))
                 .setLeader(leader.value())
                 .build();

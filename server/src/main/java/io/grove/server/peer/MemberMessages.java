@@ -1,6 +1,5 @@
 package io.grove.server.peer;
 
-import io.grove.command.FeatureLevel;
 import io.grove.peer.v1.AddPeer;
 import io.grove.peer.v1.ChangeMembersRequest;
 import io.grove.peer.v1.ChangeMembersResponse;
@@ -9,9 +8,6 @@ import io.grove.peer.v1.Peer;
 import io.grove.peer.v1.PeerProgress;
 import io.grove.peer.v1.RefusedChange;
 import io.grove.peer.v1.ReplacePeer;
-import io.grove.replication.Affiliation;
-import io.grove.replication.EnsembleId;
-import io.grove.replication.Identity;
 import io.grove.replication.IdentityHandshake;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
@@ -25,7 +21,6 @@ import io.grove.server.request.RejectionReason;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -57,13 +52,9 @@ final class MemberMessages {
     }
 
     /** Throws {@link IllegalArgumentException} for a message that no member would send. */
-    static Description description(String cluster, DescribeMembersResponse message) {
-        boolean sendsHandshake = !message.getGreeting().isEmpty();
+    static Description description(DescribeMembersResponse message) {
         return new Description(
-                sendsHandshake
-                        ? IdentityHandshake.parse(message.getGreeting()).sender()
-                        : ofEarlierVersion(cluster, message),
-                sendsHandshake,
+                IdentityHandshake.parse(message.getGreeting()).sender(),
                 message.getAdmitted(),
                 message.getLeader().isEmpty() ? Optional.empty() : Optional.of(new MemberId(message.getLeader())),
                 membership(message.getMembership()),
@@ -74,25 +65,8 @@ final class MemberMessages {
                 admissions(message.getMembership()),
                 numbers(message.getFoldersMap()),
                 numbers(message.getCommittedMap()),
-                Math.max(FeatureLevel.FIRST, message.getKnownFeatureLevel()),
+                message.getKnownFeatureLevel(),
                 message.getMissesNoVote());
-    }
-
-    /**
-     * Reconstructs the identity of a member whose older version does not send one. The ensemble ID is derived from the
-     * data directory numbers that an initial member reports.
-     */
-    private static Identity ofEarlierVersion(String cluster, DescribeMembersResponse message) {
-        UUID group = UUID.fromString(message.getGroup());
-        Member self = member(message.getSelf());
-        if (!message.getAdmitted()) {
-            return new Identity(cluster, group, Affiliation.NONE, self, Identity.WAITING);
-        }
-        Affiliation affiliation = message.getFoldersCount() == 0
-                ? Affiliation.NONE
-                : Affiliation.to(EnsembleId.of(group, numbers(message.getFoldersMap())));
-        long admission = admissions(message.getMembership()).getOrDefault(self.id(), 0L);
-        return new Identity(cluster, group, affiliation, self, admission);
     }
 
     private static Map<MemberId, Long> numbers(Map<String, Long> message) {

@@ -67,12 +67,12 @@ public final class PeerCalls implements MemberCalls, AutoCloseable {
                 DescribeMembersRequest.newBuilder().setCluster(cluster).build();
         return this.<DescribeMembersResponse>call(
                         peerAddress, DESCRIBE_MS, (stub, observer) -> stub.describeMembers(request, observer))
-                .thenCompose(orRejected(this::description));
+                .thenCompose(orRejected(PeerCalls::description));
     }
 
-    private Description description(DescribeMembersResponse response) throws ChangeRejectedException {
+    private static Description description(DescribeMembersResponse response) throws ChangeRejectedException {
         try {
-            return MemberMessages.description(cluster, response);
+            return MemberMessages.description(response);
         } catch (IllegalArgumentException e) {
             throw new ChangeRejectedException(
                     RejectionReason.MEMBER_NOT_READY, "the response did not come from a member: " + e.getMessage());
@@ -117,7 +117,7 @@ public final class PeerCalls implements MemberCalls, AutoCloseable {
         };
     }
 
-    /** Asks a member for its status, as clients do; earlier versions do not support this call. */
+    /** Asks a member for its status, as clients do. */
     public CompletableFuture<GetStatusResponse> status(String peerAddress) {
         return call(
                 peerAddress,
@@ -126,7 +126,7 @@ public final class PeerCalls implements MemberCalls, AutoCloseable {
                 (stub, observer) -> stub.getStatus(GetStatusRequest.getDefaultInstance(), observer));
     }
 
-    /** Asks a member for its audit records; earlier versions do not support this call. */
+    /** Asks a member for its audit records. */
     public CompletableFuture<ListAuditRecordsResponse> auditRecords(
             String peerAddress, ListAuditRecordsRequest request) {
         return call(
@@ -136,7 +136,7 @@ public final class PeerCalls implements MemberCalls, AutoCloseable {
                 (stub, observer) -> stub.listAuditRecords(request, observer));
     }
 
-    /** Asks a member for the connections of sessions; earlier versions do not support this call. */
+    /** Asks a member for the connections of sessions. */
     public CompletableFuture<DescribeConnectionsResponse> connections(
             String peerAddress, DescribeConnectionsRequest request) {
         return call(

@@ -1,5 +1,6 @@
 package io.grove.server.peer;
 
+import io.grove.replication.Baseline;
 import io.grove.replication.IdentityHandshake;
 import io.grove.replication.PeerRoute;
 import io.grove.replication.PeerTls;
@@ -15,7 +16,6 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -62,6 +62,11 @@ public final class PeerDialer {
         return channel.join();
     }
 
+    /** The check of the other members' releases. */
+    Baseline baseline() {
+        return recognition.get().baseline();
+    }
+
     private final class HandshakingCall<Q, A> extends SimpleForwardingClientCall<Q, A> {
         private final Recognition judge = recognition.get();
         private final String address;
@@ -89,11 +94,8 @@ public final class PeerDialer {
         }
 
         private final class Responses extends SimpleForwardingClientCallListener<A> {
-            /**
-             * The handshake of the responding member if it is not the intended one, whose responses are then discarded;
-             * otherwise null.
-             */
-            private @Nullable String unexpectedPeer;
+            /** Why the responding process is rejected, whose responses are then discarded; null if it is not. */
+            private @Nullable String rejection;
 
             Responses(Listener<A> listener) {
                 super(listener);
@@ -102,29 +104,37 @@ public final class PeerDialer {
             @Override
             public void onHeaders(Metadata headers) {
                 String handshake = headers.get(PeerHandshakeInterceptor.HANDSHAKE);
-                if (judge.recognises(sent, Optional.ofNullable(handshake))) {
+                if (handshake == null) {
+                    reject(judge.baseline().rejectWithoutHandshake(address));
+                } else if (judge.recognises(sent, handshake)) {
                     super.onHeaders(headers);
                 } else if (isOpen) {
                     reconnector.reconnect();
                     super.onHeaders(headers);
                 } else {
-                    unexpectedPeer = handshake;
-                    cancel("another member answers", null);
+                    reject(judge.callFailed(sent, address, handshake));
                 }
+            }
+
+            private void reject(String reason) {
+                rejection = reason;
+                cancel("the responding process is rejected", null);
             }
 
             @Override
             public void onMessage(A message) {
-                if (unexpectedPeer == null) {
+                if (rejection == null) {
                     super.onMessage(message);
                 }
             }
 
             @Override
             public void onClose(Status status, Metadata trailers) {
-                String handshake =
-                        unexpectedPeer == null ? trailers.get(PeerHandshakeInterceptor.HANDSHAKE) : unexpectedPeer;
-                if (handshake == null) {
+                String handshake = trailers.get(PeerHandshakeInterceptor.HANDSHAKE);
+                if (rejection == null && handshake != null) {
+                    rejection = judge.callFailed(sent, address, handshake);
+                }
+                if (rejection == null) {
                     if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
                         reconnector.timedOut();
                     }
@@ -132,9 +142,7 @@ public final class PeerDialer {
                     return;
                 }
                 reconnector.reconnect();
-                super.onClose(
-                        Status.FAILED_PRECONDITION.withDescription(judge.callFailed(sent, address, handshake)),
-                        trailers);
+                super.onClose(Status.FAILED_PRECONDITION.withDescription(rejection), trailers);
             }
         }
     }

@@ -16,6 +16,7 @@ import io.grove.server.time.Ticker;
 import io.grove.server.time.Workers;
 import io.grpc.ManagedChannel;
 import io.grpc.stub.StreamObserver;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,7 +79,13 @@ public final class PeerDigests implements DigestExchange.Peers, AutoCloseable {
                         new StreamObserver<>() {
                             @Override
                             public void onNext(CompareDigestsResponse response) {
-                                result.complete(result(member, group, response, sentNanos));
+                                if (isSupported(response)) {
+                                    dialer.baseline().accept(member);
+                                    result.complete(result(member, group, response, sentNanos));
+                                } else {
+                                    result.completeExceptionally(
+                                            new IOException(dialer.baseline().reject(member)));
+                                }
                             }
 
                             @Override
@@ -92,6 +99,11 @@ public final class PeerDigests implements DigestExchange.Peers, AutoCloseable {
                             }
                         });
         return result;
+    }
+
+    /** Whether the member runs 0.3.0 or a later release, which are the ones that set this flag. */
+    private static boolean isSupported(CompareDigestsResponse response) {
+        return response.getPlainLockValues();
     }
 
     private DigestExchange.Response result(
@@ -111,10 +123,14 @@ public final class PeerDigests implements DigestExchange.Peers, AutoCloseable {
             response.getMarksList().forEach(mark -> digests.put(mark.getZxid(), mark.getDigest()));
         }
         Map<MemberId, MemberFacts> listeners = new HashMap<>();
-        response.getListeners().getAnswersMap().forEach((id, its) -> listeners.put(new MemberId(id), facts(its)));
-        Optional<ClockReading> clock = response.getWallTimeMs() == 0
-                ? Optional.empty()
-                : Optional.of(new ClockReading(response.getWallTimeMs(), sentNanos, ticker.nanos()));
+        response.getListeners().getAnswersMap().forEach((id, its) -> {
+            // A leader of 0.3.0 also relays the reports of older listeners.
+            if (isSupported(its)) {
+                listeners.put(new MemberId(id), facts(its));
+            }
+        });
+        Optional<ClockReading> clock =
+                Optional.of(new ClockReading(response.getWallTimeMs(), sentNanos, ticker.nanos()));
         return new DigestExchange.Response(
                 digests, facts(response), response.hasListeners() ? Optional.of(listeners) : Optional.empty(), clock);
     }
@@ -131,8 +147,7 @@ public final class PeerDigests implements DigestExchange.Peers, AutoCloseable {
                 response.getRequestBytesMax(),
                 response.getZone(),
                 response.getReady(),
-                Map.copyOf(loads),
-                response.getPlainLockValues());
+                Map.copyOf(loads));
     }
 
     private synchronized @Nullable ManagedChannel channelTo(MemberId member) {

@@ -23,10 +23,8 @@ import io.grove.server.write.ReadIndexResponse;
 import io.grove.server.write.UnverifiedHeartbeat;
 import io.grove.server.write.WritePause;
 import io.grove.thread.Daemons;
-import io.grpc.Status;
 import java.io.EOFException;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.util.List;
@@ -36,15 +34,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /**
- * The follower's end of the stream to the leader: keeps one stream to the current leader, reopens it when it breaks,
- * and reports when commands may have been lost. Backs off while the stream keeps breaking, or a leader that is not
- * ready yet keeps rejecting commands. Thread-safe; sending never blocks.
- *
- * <p>The stream uses the leader's Raft port, which is cheapest. If rejected there, it falls back to the peer port:
- * leaders of earlier versions serve only that port, and there a leader reports why it rejects a member.
+ * The follower's end of the stream to the leader: keeps one stream to the current leader's Raft port, reopens it when
+ * it breaks, and reports when commands may have been lost. Backs off while the stream keeps breaking, or a leader that
+ * is not ready yet keeps rejecting commands. Thread-safe; sending never blocks.
  */
 public final class PeerForwarder implements PeerLink, PeerStream.Listener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerForwarder.class);
@@ -54,7 +48,6 @@ public final class PeerForwarder implements PeerLink, PeerStream.Listener, AutoC
     private final Scheduler scheduler;
     private final Ticker ticker;
     private final Hello hello;
-    private final PeerLoop executor = new PeerLoop();
     private final PeerChannels channels;
     private final Backoff backoff;
     private volatile @Nullable PeerInbox inbox;
@@ -84,9 +77,10 @@ public final class PeerForwarder implements PeerLink, PeerStream.Listener, AutoC
         this.hello = Hello.newBuilder()
                 .setCluster(config.ensemble().cluster())
                 .setMember(config.ensemble().self().value())
+                // Members of 0.3.0 reject a stream without this flag.
                 .setGreets(true)
                 .build();
-        this.channels = new PeerChannels(config.get(Settings.KEEP_ALIVE), directory, dialer, executor);
+        this.channels = new PeerChannels(config.get(Settings.KEEP_ALIVE), directory, dialer, new PeerLoop());
         long silenceMaxMs = config.get(Settings.ELECTION_TIMEOUT_MAX);
         this.stalls = new LinkFailures(ticker::nanos, () -> silenceMaxMs);
         this.backoff = new Backoff(ticker);
@@ -98,15 +92,15 @@ public final class PeerForwarder implements PeerLink, PeerStream.Listener, AutoC
     }
 
     /**
-     * Sets the listener for rejections by a leader that does not know this member. It must not block. Must be called
+     * Sets the listener for rejections by the leader, which may not know this member. It must not block. Must be called
      * once, before anything is sent.
      */
     public void onRejection(Runnable listener) {
         rejected = listener;
     }
 
-    /** Makes streams prefer the Raft port. Must be called once, before anything is sent. */
-    public void prefer(MemberStreams streams) {
+    /** Sets what opens the streams. Must be called once, before anything is sent. */
+    public void openWith(MemberStreams streams) {
         sockets = streams;
     }
 
@@ -171,76 +165,54 @@ public final class PeerForwarder implements PeerLink, PeerStream.Listener, AutoC
         }
         PeerStream fresh = new PeerStream(leader, this);
         stream = fresh;
-        MemberStreams preferred = sockets;
-        if (preferred == null || !hasStarted(() -> carry(fresh, preferred))) {
-            carryByGrpc(fresh);
+        try {
+            Daemons.create("grove-peer-out", () -> carry(fresh)).start();
+        } catch (OutOfMemoryError noThread) {
+            fresh.broken(noThread);
         }
         return fresh;
     }
 
-    private static boolean hasStarted(Runnable carrying) {
-        try {
-            Daemons.create("grove-peer-out", carrying).start();
-            return true;
-        } catch (OutOfMemoryError noThread) {
-            return false;
-        }
-    }
-
-    private void carry(PeerStream fresh, MemberStreams preferred) {
+    private void carry(PeerStream fresh) {
         MemberStream socket;
         try {
             Hello addressed =
                     hello.toBuilder().setReceiver(fresh.leader().value()).build();
-            socket = preferred.open(fresh.leader(), addressed.toByteArray());
+            socket = Objects.requireNonNull(sockets).open(fresh.leader(), addressed.toByteArray());
         } catch (IOException | RuntimeException e) {
-            if (isNetworkFault(e)) {
-                // After a network fault, do not fall back to the peer port: the stream would stay there, where a dead
-                // connection is detected much later.
-                fresh.broken(e);
-                return;
+            if (!isNetworkFault(e)) {
+                rejected.run();
             }
-            // A refused connection needs only DEBUG, because a dead leader is reported when the stream breaks.
-            LOG.atLevel(e instanceof ConnectException ? Level.DEBUG : Level.INFO)
-                    .log("event=peer_stream_at_peer_port leader={} cause=\"{}\"", fresh.leader(), e.getMessage());
-            carryByGrpc(fresh);
+            fresh.broken(e);
             return;
         }
         stalls.opened();
         new SocketCarrier(fresh, socket, ticker).run();
     }
 
-    /** Whether a connection has timed out or broken, as opposed to being rejected. */
+    /** Whether a connection has failed, as opposed to being rejected by a running member. */
     private static boolean isNetworkFault(@Nullable Throwable failure) {
         return failure != null
                 && (failure instanceof SocketTimeoutException
                         || failure instanceof EOFException
-                        || (failure instanceof SocketException && !(failure instanceof ConnectException))
+                        || failure instanceof SocketException
+                        || failure instanceof StalledException
                         || isNetworkFault(failure.getCause()));
     }
 
-    private void carryByGrpc(PeerStream fresh) {
-        stalls.reset();
-        executor.execute(() -> {
-            if (!fresh.isEnded()) {
-                new GrpcCarrier(fresh, executor).start(channels, hello);
-            }
-        });
-    }
-
     @Override
-    public void responseReceived(PeerStream from, Confirmation response) {
+    public void responseReceived(Confirmation response) {
         PeerInbox listener = inbox;
         if (listener != null) {
-            listener.confirmationReceived(from.leader(), response);
+            listener.confirmationReceived(response);
         }
     }
 
     @Override
-    public void responseReceived(PeerStream from, ReadIndexResponse response) {
+    public void responseReceived(ReadIndexResponse response) {
         PeerInbox listener = inbox;
         if (listener != null) {
-            listener.readIndexResponseReceived(from.leader(), response);
+            listener.readIndexResponseReceived(response);
         }
     }
 
@@ -270,9 +242,7 @@ public final class PeerForwarder implements PeerLink, PeerStream.Listener, AutoC
             isBackingOff = true;
             notifyLossIn(backoffMs);
             LeaderLoss loss = leaderLoss;
-            if (Status.fromThrowable(cause).getCode() == Status.Code.FAILED_PRECONDITION) {
-                rejected.run();
-            } else if (loss != null) {
+            if (loss != null) {
                 loss.suspect(from.leader());
             }
         }

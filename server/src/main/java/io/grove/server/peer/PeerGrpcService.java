@@ -14,7 +14,6 @@ import io.grove.peer.v1.PeerServiceGrpc;
 import io.grove.replication.LogEnd;
 import io.grove.replication.MemberId;
 import io.grove.replication.MemberStreams;
-import io.grove.replication.Recognition;
 import io.grove.replication.ReplicatedLog;
 import io.grove.replication.Succession;
 import io.grove.server.config.GroveConfig;
@@ -27,7 +26,6 @@ import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,7 +38,6 @@ public final class PeerGrpcService extends PeerServiceGrpc.PeerServiceImplBase i
     private final ForwardedFrames frames;
     private final Succession succession;
     private final MemberAdministration members;
-    private final Recognition recognition;
     /** Probing the leader's port blocks for a connection attempt, so it has its own thread. */
     private final Workers leaderProbes = new Workers("grove-leader-look", 1);
 
@@ -49,13 +46,11 @@ public final class PeerGrpcService extends PeerServiceGrpc.PeerServiceImplBase i
             PeerInbox inbox,
             ReplicatedLog log,
             Succession succession,
-            MemberAdministration members,
-            Recognition recognition) {
+            MemberAdministration members) {
         this.ensemble = ensemble;
         this.frames = new ForwardedFrames(inbox, log);
         this.succession = succession;
         this.members = members;
-        this.recognition = recognition;
     }
 
     @Override
@@ -81,18 +76,18 @@ public final class PeerGrpcService extends PeerServiceGrpc.PeerServiceImplBase i
         return hello.getCluster().equals(ensemble.cluster())
                 && members.membership()
                         .all()
-                        .anyMatch(member -> member.id().value().equals(hello.getMember()))
-                && (hello.getGreets()
-                        || recognition
-                                .rejectionWithoutHandshake(hello.getMember())
-                                .isEmpty());
+                        .anyMatch(member -> member.id().value().equals(hello.getMember()));
+    }
+
+    /** Logs the rejection of an unknown member, and returns the reason. */
+    private String reject(Hello hello) {
+        LOG.warn("event=peer_refused cluster={} member={}", hello.getCluster(), hello.getMember());
+        return "this is member " + ensemble.self() + " of ensemble " + ensemble.cluster()
+                + ", which does not know member " + hello.getMember() + " of ensemble " + hello.getCluster();
     }
 
     private Status unknownMember(Hello hello) {
-        LOG.warn("event=peer_refused cluster={} member={}", hello.getCluster(), hello.getMember());
-        return Status.FAILED_PRECONDITION.withDescription(
-                "this is member " + ensemble.self() + " of ensemble " + ensemble.cluster()
-                        + ", which does not know member " + hello.getMember() + " of ensemble " + hello.getCluster());
+        return Status.FAILED_PRECONDITION.withDescription(reject(hello));
     }
 
     @Override
@@ -136,14 +131,19 @@ public final class PeerGrpcService extends PeerServiceGrpc.PeerServiceImplBase i
         leaderProbes.close();
     }
 
-    /** Accepts or rejects a stream on the Raft port, which carries the same frames as {@link #forward}. */
-    public Optional<MemberStreams.Service> serviceFor(byte[] handshake) throws IOException {
+    /** Accepts a stream on the Raft port, or throws the reason for its rejection. */
+    public MemberStreams.Service serviceFor(byte[] handshake) throws IOException {
         Hello hello = Hello.parseFrom(handshake);
-        return isKnown(hello) && hello.getReceiver().equals(ensemble.self().value())
-                ? Optional.of(stream -> frames.serve(hello.getMember(), stream))
-                : Optional.empty();
+        if (!isKnown(hello)) {
+            throw new IOException(reject(hello));
+        }
+        if (!hello.getReceiver().equals(ensemble.self().value())) {
+            throw new IOException("this is member " + ensemble.self() + ", not " + hello.getReceiver());
+        }
+        return stream -> frames.serve(hello.getMember(), stream);
     }
 
+    /** Serves a member of 0.3.0, which sends its frames here when the Raft port does not accept its stream. */
     @Override
     public StreamObserver<ForwardRequest> forward(StreamObserver<ForwardResponse> responses) {
         Outgoing outgoing = new Outgoing(responses);

@@ -1,6 +1,7 @@
 package io.grove.server.peer;
 
 import io.grove.peer.v1.PeerServiceGrpc;
+import io.grove.replication.IdentityHandshake;
 import io.grove.replication.Recognition;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.Grpc;
@@ -15,7 +16,7 @@ import java.util.Optional;
 
 /**
  * Validates the handshake of each call on the peer port. This member's own handshake is sent in the response headers,
- * or in the trailers of a rejection.
+ * or in the trailers after an identity mismatch.
  */
 final class PeerHandshakeInterceptor implements ServerInterceptor {
     static final Metadata.Key<String> HANDSHAKE = Metadata.Key.of("grove-greeting", Metadata.ASCII_STRING_MARSHALLER);
@@ -38,12 +39,19 @@ final class PeerHandshakeInterceptor implements ServerInterceptor {
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-        Optional<String> rejection = Optional.ofNullable(headers.get(HANDSHAKE))
-                .filter(handshake -> !isOpen(call.getMethodDescriptor()))
-                .flatMap(handshake -> recognition.rejectionOfCaller(handshake, host(call)));
-        if (rejection.isPresent()) {
-            call.close(Status.FAILED_PRECONDITION.withDescription(rejection.get()), withHandshake(new Metadata()));
-            return new ServerCall.Listener<>() {};
+        String handshake = headers.get(HANDSHAKE);
+        if (handshake == null) {
+            return reject(call, recognition.baseline().rejectWithoutHandshake(host(call)), new Metadata());
+        }
+        if (!isOpen(call.getMethodDescriptor())) {
+            Optional<String> mismatch = recognition.rejectionOfCaller(handshake, host(call));
+            if (mismatch.isPresent()) {
+                return reject(call, mismatch.get(), withHandshake(new Metadata()));
+            }
+            Optional<String> tooOld = recognition.baseline().rejectionOf(IdentityHandshake.parse(handshake));
+            if (tooOld.isPresent()) {
+                return reject(call, tooOld.get(), new Metadata());
+            }
         }
         return next.startCall(
                 new SimpleForwardingServerCall<>(call) {
@@ -53,6 +61,11 @@ final class PeerHandshakeInterceptor implements ServerInterceptor {
                     }
                 },
                 headers);
+    }
+
+    private static <Q> ServerCall.Listener<Q> reject(ServerCall<Q, ?> call, String reason, Metadata trailers) {
+        call.close(Status.FAILED_PRECONDITION.withDescription(reason), trailers);
+        return new ServerCall.Listener<>() {};
     }
 
     private Metadata withHandshake(Metadata metadata) {

@@ -26,8 +26,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One stream to one leader, from its opening until it breaks. It queues outgoing data, which its {@link Carrier} takes
- * as frames, only as fast as the connection allows. Thread-safe.
+ * One stream to one leader, from its opening until it breaks. It queues outgoing data, which its {@link SocketCarrier}
+ * takes as frames, only as fast as the connection allows. Thread-safe.
  */
 final class PeerStream {
     /** If more commands are queued, the leader is not keeping up; the rest are resent later. */
@@ -63,15 +63,15 @@ final class PeerStream {
     private @Nullable ReadIndexRequest request;
 
     private boolean isEnded;
-    private volatile @Nullable Carrier carrier;
+    private volatile @Nullable SocketCarrier carrier;
 
     /** Receives the events of the stream. */
     interface Listener {
         /** The leader has responded to an activity report. */
-        void responseReceived(PeerStream stream, Confirmation response);
+        void responseReceived(Confirmation response);
 
         /** The leader has responded to a read index request. */
-        void responseReceived(PeerStream stream, ReadIndexResponse response);
+        void responseReceived(ReadIndexResponse response);
 
         /** The leader reports that commands may have been lost. */
         void lost(PeerStream stream);
@@ -90,7 +90,7 @@ final class PeerStream {
     }
 
     /** Sets the carrier, once. It is cancelled if the stream has ended while it was connecting. */
-    void carryBy(Carrier connected) {
+    void carryBy(SocketCarrier connected) {
         boolean isNeeded;
         synchronized (this) {
             carrier = connected;
@@ -162,7 +162,7 @@ final class PeerStream {
     }
 
     private void send() {
-        Carrier connected = carrier;
+        SocketCarrier connected = carrier;
         if (connected != null) {
             connected.send();
         }
@@ -189,7 +189,8 @@ final class PeerStream {
     }
 
     /** Takes the next frame; null if nothing waits. Only one thread at a time may take and send frames. */
-    @Nullable ForwardRequest nextFrame() {
+    @Nullable
+    ForwardRequest nextFrame() {
         synchronized (this) {
             if (isEnded) {
                 return null;
@@ -250,9 +251,9 @@ final class PeerStream {
         if (response.hasLost()) {
             listener.lost(this);
         } else if (response.hasConfirmed()) {
-            listener.responseReceived(this, confirmation(response.getConfirmed()));
+            listener.responseReceived(confirmation(response.getConfirmed()));
         } else if (response.hasReadPoint()) {
-            listener.responseReceived(this, ReadFrames.response(response.getReadPoint()));
+            listener.responseReceived(ReadFrames.response(response.getReadPoint()));
         }
     }
 
@@ -270,14 +271,10 @@ final class PeerStream {
     /** Ends the stream from this side. */
     void cancel() {
         end();
-        Carrier connected = carrier;
+        SocketCarrier connected = carrier;
         if (connected != null) {
             connected.cancel();
         }
-    }
-
-    synchronized boolean isEnded() {
-        return isEnded;
     }
 
     private synchronized void end() {

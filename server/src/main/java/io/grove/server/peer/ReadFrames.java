@@ -15,7 +15,6 @@ import java.util.OptionalLong;
 final class ReadFrames {
     private ReadFrames() {}
 
-    /** A leader of an earlier version treats this frame as an activity report for the readers' sessions. */
     static ForwardRequest frame(ReadIndexRequest request) {
         ReadRound.Builder round = ReadRound.newBuilder().setNumber(request.round());
         TermAck witness = request.termAck();

@@ -11,7 +11,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * Carries a stream on a connection to the Raft port. A single command or read index request is sent by the submitting
  * thread, to avoid a thread handoff. Under load the stream's own thread sends, and commands are batched meanwhile.
  */
-final class SocketCarrier implements Carrier {
+final class SocketCarrier {
     /** Commands less than this time apart come from concurrent writes, because no response arrives that fast. */
     private static final long SEQUENTIAL_GAP_NS = 200_000;
 
@@ -74,8 +74,8 @@ final class SocketCarrier implements Carrier {
         return true;
     }
 
-    @Override
-    public void send() {
+    /** Signals that frames are ready to be sent. Thread-safe; does not block. */
+    void send() {
         if (!hasSentImmediately() || stream.hasFrames()) {
             socket.wake();
         }
@@ -98,8 +98,8 @@ final class SocketCarrier implements Carrier {
         }
     }
 
-    @Override
-    public void cancel() {
+    /** Closes the connection. Thread-safe. */
+    void cancel() {
         socket.close();
     }
 }

@@ -1,7 +1,5 @@
 package io.grove.server.pipeline;
 
-import io.grove.replication.Leadership;
-import io.grove.replication.MemberId;
 import io.grove.replication.ReplicatedLog;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
@@ -12,9 +10,7 @@ import io.grove.server.session.ActivityReporter;
 import io.grove.server.session.Confirmation;
 import io.grove.server.session.ConfirmationTimes;
 import io.grove.server.session.SessionRegistry;
-import io.grove.server.state.LocalState;
 import io.grove.server.write.Forwarder;
-import io.grove.server.write.SilentLeader;
 import io.grove.server.write.WritePath;
 import io.grove.tree.SessionId;
 import java.util.List;
@@ -33,13 +29,11 @@ import org.jspecify.annotations.Nullable;
 final class Confirmations {
     private final Forwarder forwarder;
     private final SessionExpirer expirer;
-    private final SilentLeader silent;
     private final ConfirmationTimes times;
     private final ActivityReporter reporter;
     private volatile @Nullable ReplicatedLog log;
 
     Confirmations(
-            LocalState state,
             SessionRegistry registry,
             WritePath writes,
             SessionExpirer expirer,
@@ -49,7 +43,6 @@ final class Confirmations {
         this.forwarder = writes.forwarder();
         this.expirer = expirer;
         this.times = new ConfirmationTimes(config.get(Settings.TICK));
-        this.silent = new SilentLeader(state, writes.barriers(), ports.scheduler(), times);
         // Report this member's internal sessions only while it has contact with a leader. Without contact it
         // loses its clients, so the leader must see it as failed.
         Supplier<List<SessionId>> own = () -> contact.isInContact() ? writes.ownSessions() : List.of();
@@ -71,34 +64,12 @@ final class Confirmations {
         log = startedLog;
     }
 
-    void leaderChanged(Leadership leadership) {
-        silent.leaderChanged(leadership.leader().orElse(null));
-        reporter.leaderChanged();
-    }
-
-    /** The stream to the leader may have lost a report. */
-    void streamLost() {
-        silent.streamLost();
-        reporter.hurry();
-    }
-
     private boolean send(ActivityReport report) {
         if (forwarder.leadership().isReadyHere()) {
             received(report, reporter::responseReceived);
             return true;
         }
-        if (forwarder.otherLeader().isEmpty()) {
-            return false;
-        }
-        boolean needsBarrier = silent.needsBarrier(report);
-        if (!forwarder.sendReport(report)) {
-            silent.streamLost();
-            return false;
-        }
-        if (needsBarrier) {
-            silent.follow(report, reporter::responseReceived);
-        }
-        return true;
+        return forwarder.sendReport(report);
     }
 
     /** On the leader: handles a report from any member, including this one. */
@@ -111,11 +82,5 @@ final class Confirmations {
         }
         Confirmation granted = new Confirmation.Granted(report.stamp(), renewed.rejected());
         started.confirmLeadership(renewed.term(), times.spacingMs(report), () -> response.accept(granted));
-    }
-
-    /** Handles another member's response to a report. */
-    void responseReceived(MemberId by, Confirmation response) {
-        silent.responseReceived(by);
-        reporter.responseReceived(response);
     }
 }

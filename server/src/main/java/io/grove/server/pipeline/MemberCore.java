@@ -107,7 +107,7 @@ public final class MemberCore {
                 roots,
                 new ReadGate(state, rounds, contact, writes.forwarder(), ports.scheduler()),
                 new CostlyReads(costLimits, ports.reads()));
-        confirmations = new Confirmations(state, registry, writes, duties.expirer(), contact, config, ports);
+        confirmations = new Confirmations(registry, writes, duties.expirer(), contact, config, ports);
         Heartbeats heartbeats = new Heartbeats(
                 state,
                 registry,
@@ -118,7 +118,7 @@ public final class MemberCore {
                 config.get(Settings.SESSIONS_MAX));
         ClientSessions sessions = new ClientSessions(state, registry, writes.internal(), ports, config);
         pipeline = new RequestPipeline(state, writes, reads, sessions, heartbeats, config, ports);
-        inbox = new PeerMessages(writes, rounds, heartbeats, confirmations, duties.expirer());
+        inbox = new PeerMessages(writes, rounds, heartbeats, confirmations);
         state.observe(new ApplyFanout(writes, registry, duties, clock));
         // The throttle comes first, because it asks whether a numbered write is still pending here.
         state.observe(pipeline.throttle());
@@ -183,8 +183,7 @@ public final class MemberCore {
         } else if (wasLeading) {
             duties.expirer().demote();
         }
-        confirmations.leaderChanged(leadership);
-        reads.gate().rounds().leaderChanged();
+        confirmations.reporter().leaderChanged();
         writes.lanes().resendAll();
     }
 

@@ -1,8 +1,6 @@
 package io.grove.server.pipeline;
 
 import io.grove.command.CommandEnvelope;
-import io.grove.replication.MemberId;
-import io.grove.server.leader.SessionExpirer;
 import io.grove.server.read.ReadRounds;
 import io.grove.server.session.ActivityReport;
 import io.grove.server.session.Confirmation;
@@ -12,14 +10,11 @@ import io.grove.server.write.ReadIndexResponse;
 import io.grove.server.write.UnverifiedHeartbeat;
 import io.grove.server.write.WritePath;
 import io.grove.server.write.WritePause;
-import io.grove.tree.SessionId;
-import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
 
 /** Dispatches messages from other members to the responsible components. Thread-safe. */
-record PeerMessages(
-        WritePath writes, ReadRounds rounds, Heartbeats heartbeats, Confirmations confirmations, SessionExpirer expirer)
+record PeerMessages(WritePath writes, ReadRounds rounds, Heartbeats heartbeats, Confirmations confirmations)
         implements PeerInbox {
     @Override
     public void commandsReceived(List<CommandEnvelope> commands, Runnable onLost) {
@@ -28,18 +23,13 @@ record PeerMessages(
     }
 
     @Override
-    public void activityReceived(Collection<SessionId> alive) {
-        expirer.touched(alive);
-    }
-
-    @Override
     public void reportReceived(ActivityReport report, Consumer<Confirmation> response) {
         confirmations.received(report, response);
     }
 
     @Override
-    public void confirmationReceived(MemberId by, Confirmation response) {
-        confirmations.responseReceived(by, response);
+    public void confirmationReceived(Confirmation response) {
+        confirmations.reporter().responseReceived(response);
     }
 
     @Override
@@ -48,8 +38,8 @@ record PeerMessages(
     }
 
     @Override
-    public void readIndexResponseReceived(MemberId by, ReadIndexResponse response) {
-        rounds.responseReceived(by, response);
+    public void readIndexResponseReceived(ReadIndexResponse response) {
+        rounds.responseReceived(response);
     }
 
     @Override
@@ -64,7 +54,7 @@ record PeerMessages(
 
     @Override
     public void commandsLost() {
-        confirmations.streamLost();
+        confirmations.reporter().hurry();
         writes.lanes().commandsLostOnTheWay();
     }
 }

@@ -12,10 +12,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The leader's side of {@link ReadRounds}: the leader serves the read index requests of all members, including itself.
  *
- * <p>Older clients and ZooKeeper clients treat every response as proof that their session is alive. So the leader
- * renews the readers' sessions before it has a majority confirm its term. If it cannot renew a session, it declines:
- * the reader then falls back to a no-op write, which follows the session's expiry in the log, and that session's read
- * never gets a response.
+ * <p>ZooKeeper clients treat every response as proof that their session is alive. So the leader renews the readers'
+ * sessions before it has a majority confirm its term. If it cannot renew a session, it declines: the reader then falls
+ * back to a no-op write, which follows the session's expiry in the log, and that session's read never gets a response.
  *
  * <p>Thread-safe; must be called without the state lock.
  */
@@ -32,7 +31,8 @@ public final class ReadPoints {
     }
 
     /** This member's acknowledgment of its current term, for a read index request to the leader. */
-    @Nullable TermAck termAck() {
+    @Nullable
+    TermAck termAck() {
         ReplicatedLog started = log;
         return started == null ? null : started.witness();
     }

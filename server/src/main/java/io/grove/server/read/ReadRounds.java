@@ -1,6 +1,5 @@
 package io.grove.server.read;
 
-import io.grove.replication.MemberId;
 import io.grove.replication.TermAck;
 import io.grove.server.session.SessionConnection;
 import io.grove.server.state.LocalState;
@@ -31,9 +30,8 @@ import org.jspecify.annotations.Nullable;
  * the next round.
  *
  * <p>A round ends only with a response. Its request is resent after a loss, to a new leader, and at each tick while it
- * is overdue. Leaders of earlier versions ignore the request. So a round also sends a barrier (a no-op write) until its
- * leader has responded once, and each new leader is probed immediately. A request renews the sessions that it names, so
- * it omits the sessions of silent clients.
+ * is overdue. If the leader declines, the round waits for a barrier (a no-op write) instead. A request renews the
+ * sessions that it names, so it omits the sessions of silent clients.
  *
  * <p>Guarded by the state lock, except {@link #responseReceived}. Requests are sent without that lock.
  */
@@ -43,9 +41,6 @@ public final class ReadRounds {
      * inline.
      */
     private static final int INLINE_READS_MAX = 256;
-
-    /** The request that detects whether a leader supports read index rounds. */
-    private static final ReadIndexRequest PROBE = new ReadIndexRequest(0, Set.of(), null);
 
     private final LocalState state;
     private final Forwarder forwarder;
@@ -59,9 +54,6 @@ public final class ReadRounds {
     private long lastNumber;
     private boolean isBeginDue;
     private final Map<Long, Round> underWay = new ConcurrentHashMap<>();
-
-    /** The member that responded most recently since the last leader change. */
-    private volatile @Nullable MemberId respondingLeader;
 
     /** A waiting read. */
     static final class Waiter {
@@ -169,14 +161,9 @@ public final class ReadRounds {
     private void ask(Round round) {
         round.isBeingAsked = true;
         if (forwarder.leadership().isReadyHere()) {
-            points.received(round.request(null), this::take);
+            points.received(round.request(null), this::responseReceived);
         } else {
-            forwarder.otherLeader().ifPresent(leader -> {
-                forwarder.sendReadIndexRequest(round.request(points.termAck()));
-                if (!leader.equals(respondingLeader)) {
-                    sendBarrier(round);
-                }
-            });
+            forwarder.sendReadIndexRequest(round.request(points.termAck()));
         }
         round.isBeingAsked = false;
     }
@@ -196,13 +183,8 @@ public final class ReadRounds {
                 0);
     }
 
-    /** Handles another member's response to a read index request. Thread-safe; never waits for the state lock. */
-    public void responseReceived(MemberId by, ReadIndexResponse response) {
-        respondingLeader = by;
-        take(response);
-    }
-
-    private void take(ReadIndexResponse response) {
+    /** Handles the response to a read index request. Thread-safe; never waits for the state lock. */
+    public void responseReceived(ReadIndexResponse response) {
         Round round = underWay.get(response.round());
         if (round == null) {
             return;
@@ -263,15 +245,6 @@ public final class ReadRounds {
         if (round != null) {
             scheduler.schedule(() -> ask(round), 0);
         }
-    }
-
-    /**
-     * Called when the leader has changed, or is unknown; probes the new leader. Pending requests are resent separately,
-     * because the change is also reported as a loss.
-     */
-    public void leaderChanged() {
-        respondingLeader = null;
-        forwarder.sendReadIndexRequest(PROBE);
     }
 
     /** Resends requests that have waited for a whole tick: the last resort, if no loss was reported. */

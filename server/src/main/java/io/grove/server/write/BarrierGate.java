@@ -9,13 +9,12 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Waits for a barrier in the log when the leader cannot confirm a read or an activity report directly, as with a leader
- * of an earlier version. A barrier is a command that changes nothing; the state after its apply reflects everything
- * that was acknowledged to any client before it was proposed. One barrier serves all waiters that arrived before it was
- * proposed. Guarded by the state lock.
+ * Waits for a barrier in the log when the leader declines a read index round. A barrier is a command that changes
+ * nothing; the state after its apply reflects everything that was acknowledged to any client before it was proposed.
+ * One barrier serves all waiters that arrived before it was proposed. Guarded by the state lock.
  */
 public final class BarrierGate {
-    /** The most barriers in flight: one for this member's reads, and one for its report of active sessions. */
+    /** With a second barrier in flight, a waiter that has just missed the first one need not wait for its apply. */
     private static final int IN_FLIGHT_MAX = 2;
 
     private final InternalSession session;

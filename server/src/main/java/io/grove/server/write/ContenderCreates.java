@@ -5,8 +5,6 @@ import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
-import io.grove.server.request.RejectionReason;
-import io.grove.server.request.Reply;
 import io.grove.server.state.AppliedObserver;
 import io.grove.session.Session;
 import io.grove.tree.CreateMode;
@@ -27,8 +25,8 @@ import java.util.stream.Stream;
  * the zxid at which the member last checked.
  *
  * <p>The leader evaluates the condition before the log, and logs either an ordinary create or a barrier. So the log has
- * no new command, and no feature level is needed. The zxid is carried in the TTL of the create command. An ephemeral
- * cannot have a TTL, so a leader of an earlier release logs a command that fails. Thread-safe.
+ * no new command, and no feature level is needed. The zxid is carried in the TTL of the create command, which an
+ * ephemeral does not otherwise have. Thread-safe.
  */
 public final class ContenderCreates implements AppliedObserver {
     /** How many creations are remembered. A condition that is older than all of them is treated as false. */
@@ -61,12 +59,6 @@ public final class ContenderCreates implements AppliedObserver {
     /** The command without its condition, if it has one. */
     public static Command unconditional(Command command) {
         return isConditional(command) ? ((Command.Create) command).withTtlMs(0) : command;
-    }
-
-    /** Whether a conditional create was logged as it is, by a leader of an earlier release. */
-    public static boolean wasNotEvaluated(Reply.Rejection rejection) {
-        return rejection.reason() == RejectionReason.BAD_ARGUMENTS
-                && rejection.message().contains(" can't have a TTL of ");
     }
 
     private static boolean isConditional(Command command) {

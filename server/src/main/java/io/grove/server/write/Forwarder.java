@@ -61,7 +61,7 @@ public final class Forwarder {
     }
 
     /** The leader, if it is another member. */
-    public Optional<MemberId> otherLeader() {
+    private Optional<MemberId> otherLeader() {
         return leadership.leader().filter(leader -> !leader.equals(self));
     }
 

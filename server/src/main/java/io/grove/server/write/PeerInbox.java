@@ -1,11 +1,8 @@
 package io.grove.server.write;
 
 import io.grove.command.CommandEnvelope;
-import io.grove.replication.MemberId;
 import io.grove.server.session.ActivityReport;
 import io.grove.server.session.Confirmation;
-import io.grove.tree.SessionId;
-import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -20,9 +17,6 @@ public interface PeerInbox {
      */
     void commandsReceived(List<CommandEnvelope> commands, Runnable onLost);
 
-    /** On the leader: receives the active sessions from a member of an earlier version. */
-    void activityReceived(Collection<SessionId> alive);
-
     /**
      * On the leader: receives a member's report of its active sessions, which asks the leader to confirm their renewal.
      *
@@ -31,7 +25,7 @@ public interface PeerInbox {
     void reportReceived(ActivityReport report, Consumer<Confirmation> response);
 
     /** Receives another member's response to this member's activity report. */
-    void confirmationReceived(MemberId by, Confirmation response);
+    void confirmationReceived(Confirmation response);
 
     /**
      * On the leader: receives another member's read index request.
@@ -41,7 +35,7 @@ public interface PeerInbox {
     void readIndexRequestReceived(ReadIndexRequest request, Consumer<ReadIndexResponse> response);
 
     /** Receives another member's response to this member's read index request. */
-    void readIndexResponseReceived(MemberId by, ReadIndexResponse response);
+    void readIndexResponseReceived(ReadIndexResponse response);
 
     /** On the leader: receives a forwarded heartbeat whose secret must still be checked. */
     default void unverifiedReceived(UnverifiedHeartbeat heartbeat) {}

@@ -291,7 +291,7 @@ class DigestExchangeTest {
     void zoneAndLimitOfAListenerReachAllAndStayWhileItIsDown() {
         List<MemberId> added = addListeners(2);
         MemberId far = added.get(1);
-        members.get(far).facts = new MemberFacts(1, 77, 0, "far", true, Map.of(), true);
+        members.get(far).facts = new MemberFacts(1, 77, 0, "far", true, Map.of());
         writeAndApply(1);
 
         for (boolean isUp : List.of(true, false)) {
@@ -341,7 +341,7 @@ class DigestExchangeTest {
                 .as("90% of a remaining member's limit")
                 .isEqualTo(900);
 
-        // m1 runs an earlier version, which reports no load.
+        // m1 reports no load.
         Load assumed = new Load(0, 1_000);
         report(M3, new Load(400, 600));
         report(listener, new Load(300, 800));
@@ -387,7 +387,7 @@ class DigestExchangeTest {
     }
 
     private void report(MemberId id, Load load) {
-        members.get(id).facts = new MemberFacts(1, 0, 0, "", true, Map.of("watches", load), true);
+        members.get(id).facts = new MemberFacts(1, 0, 0, "", true, Map.of("watches", load));
     }
 
     private static long admissionLimit(Load... others) {
@@ -443,7 +443,7 @@ class DigestExchangeTest {
         private DigestMarks marks;
         private DigestExchange exchange;
         private MachineState state = MachineState.EMPTY;
-        private MemberFacts facts = new MemberFacts(1, 0, 0, "", true, Map.of(), true);
+        private MemberFacts facts = new MemberFacts(1, 0, 0, "", true, Map.of());
         private boolean isOfAnotherVersion;
 
         Member(MemberId id) {

@@ -29,11 +29,9 @@ class AffiliationRulesTest {
         return text == null ? List.of() : List.of(text.split(" "));
     }
 
-    private static Description describe(
-            String id, Affiliation affiliation, List<String> voters, boolean sendsHandshake) {
+    private static Description describe(String id, Affiliation affiliation, List<String> voters) {
         return new Description(
                 new Identity("test", new UUID(0, 1), affiliation, FixedSelf.member(id), 0),
-                sendsHandshake,
                 true,
                 Optional.empty(),
                 new Membership(1, true, voters.stream().map(FixedSelf::member).toList(), List.of()),
@@ -59,22 +57,13 @@ class AffiliationRulesTest {
     void directoryIsRejectedOnlyByAMajorityThatListsTheMember(
             String own, String fellows, String others, String strangers, boolean isRejected) {
         List<Description> responses = Stream.concat(
-                        ids(fellows).stream().map(id -> describe(id, OURS, ids(own), true)),
-                        ids(strangers).stream().map(id -> describe(id, THEIRS, ids(others), true)))
+                        ids(fellows).stream().map(id -> describe(id, OURS, ids(own))),
+                        ids(strangers).stream().map(id -> describe(id, THEIRS, ids(others))))
                 .toList();
 
-        assertThat(AffiliationRules.rejection(describe("m1", OURS, ids(own), true), responses)
+        assertThat(AffiliationRules.rejection(describe("m1", OURS, ids(own)), responses)
                         .isPresent())
                 .isEqualTo(isRejected);
-    }
-
-    @Test
-    void noIdIsProposedWhileAMemberRunsAnEarlierVersion() {
-        List<String> all = ids("m1 m2");
-        List<Description> responses = List.of(describe("m2", Affiliation.NONE, all, false));
-
-        assertThat(AffiliationRules.next(describe("m1", Affiliation.NONE, all, true), responses, EnsembleId::random))
-                .isEqualTo(Affiliation.NONE);
     }
 
     @Test
@@ -82,8 +71,8 @@ class AffiliationRulesTest {
         List<String> all = ids("m1 m2");
 
         assertThat(AffiliationRules.next(
-                        describe("m1", Affiliation.NONE, all, true),
-                        List.of(describe("m2", THEIRS, all, true)),
+                        describe("m1", Affiliation.NONE, all),
+                        List.of(describe("m2", THEIRS, all)),
                         EnsembleId::random))
                 .isEqualTo(Affiliation.NONE);
     }
@@ -106,10 +95,10 @@ class AffiliationRulesTest {
                 if (!unasked.isEmpty()) {
                     String other = unasked.remove(random.nextInt(unasked.size()));
                     if (random.nextInt(10) > 0) {
-                        responses.add(describe(other, directories.get(other), all, true));
+                        responses.add(describe(other, directories.get(other), all));
                     }
                 } else if (directories.get(id).ensemble().isEmpty()) {
-                    Description self = describe(id, directories.get(id), all, true);
+                    Description self = describe(id, directories.get(id), all);
                     directories.put(
                             id,
                             AffiliationRules.next(

@@ -165,7 +165,6 @@ class FirstStartSimulationTest {
             Identity identity = new Identity("test", GROUP, Affiliation.NONE, self, hasBegun ? 0 : Identity.WAITING);
             return new Description(
                     identity,
-                    true,
                     hasBegun,
                     Optional.empty(),
                     list,

@@ -151,7 +151,6 @@ class FirstStartTest {
                 new Identity("test", group, Affiliation.NONE, member(id), isAdmitted ? 0 : Identity.WAITING);
         return new Description(
                 identity,
-                true,
                 isAdmitted,
                 leader,
                 list,

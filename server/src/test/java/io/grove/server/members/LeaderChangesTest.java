@@ -475,7 +475,6 @@ class LeaderChangesTest {
             Member found = id.equals("X") ? atX : member(id);
             return CompletableFuture.completedFuture(new Description(
                     identity(found),
-                    true,
                     list.contains(found.id()) && (hasData || !logged.isEmpty()),
                     Optional.of(LEADER),
                     list,

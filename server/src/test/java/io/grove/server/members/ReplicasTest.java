@@ -42,7 +42,6 @@ class ReplicasTest {
     private static Description describe(Member self, Member leader, Membership list, List<Member> dead) {
         return new Description(
                 new Identity("test", new UUID(0, 1), Affiliation.NONE, self, 0),
-                true,
                 list.contains(self.id()),
                 Optional.of(leader.id()),
                 list,

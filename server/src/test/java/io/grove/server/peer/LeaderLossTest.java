@@ -49,8 +49,7 @@ class LeaderLossTest {
                         new SilentLog(Leadership.UNKNOWN),
                         other,
                         PeerStreamTest.knowing(
-                                config("m1", "test").ensemble().selfAddress().member()),
-                        FixedSelf.anyOf("m3")));
+                                config("m1", "test").ensemble().selfAddress().member())));
         otherServer.start();
         use("test");
         own.seesGone = true;

@@ -11,13 +11,13 @@ import io.grove.peer.v1.ForwardResponse;
 import io.grove.peer.v1.Hello;
 import io.grove.peer.v1.PeerServiceGrpc;
 import io.grove.replication.FixedSelf;
+import io.grove.replication.PeerRoute;
 import io.grove.replication.PeerTls;
 import io.grove.server.config.ConfigLoader;
 import io.grove.server.config.GroveConfig;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
-import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
@@ -31,8 +31,8 @@ import org.junit.jupiter.api.Test;
 class PeerPortMemoryTest {
     private final int port = FreePorts.next();
     private final CompletableFuture<Status.Code> end = new CompletableFuture<>();
-    private final ManagedChannel channel =
-            NettyChannelBuilder.forAddress("127.0.0.1", port).usePlaintext().build();
+    private final ManagedChannel channel = new PeerDialer(PeerTls.OFF, PeerRoute.NONE, () -> FixedSelf.anyOf("m2"))
+            .open("127.0.0.1:" + port, options -> options);
     private PeerServer server;
 
     @BeforeEach

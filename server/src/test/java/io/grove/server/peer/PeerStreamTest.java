@@ -1,21 +1,38 @@
 package io.grove.server.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.grove.api.internal.net.FreePorts;
+import io.grove.codec.LogCodec;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
+import io.grove.command.FeatureLevel;
+import io.grove.machine.Applied;
+import io.grove.machine.MachineState;
+import io.grove.peer.v1.Commands;
+import io.grove.peer.v1.ForwardRequest;
+import io.grove.peer.v1.ForwardResponse;
+import io.grove.peer.v1.Hello;
+import io.grove.peer.v1.PeerServiceGrpc;
+import io.grove.ratis.RatisNode;
+import io.grove.ratis.directory.RatisSettings;
+import io.grove.replication.AppliedListener;
 import io.grove.replication.FixedSelf;
 import io.grove.replication.Leadership;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
+import io.grove.replication.MemberStream;
+import io.grove.replication.MemberStreams;
 import io.grove.replication.PeerRoute;
 import io.grove.replication.PeerTls;
+import io.grove.replication.StalledException;
 import io.grove.replication.TermAck;
 import io.grove.server.config.ConfigException;
 import io.grove.server.config.ConfigLoader;
 import io.grove.server.config.GroveConfig;
+import io.grove.server.config.MemberAddress;
 import io.grove.server.members.MemberAdministration;
 import io.grove.server.session.ActivityReport;
 import io.grove.server.session.Confirmation;
@@ -30,14 +47,22 @@ import io.grove.server.write.PeerInbox;
 import io.grove.server.write.ReadIndexRequest;
 import io.grove.server.write.ReadIndexResponse;
 import io.grove.server.write.WritePause;
+import io.grove.testing.Storages;
 import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
+import io.grpc.ManagedChannel;
+import io.grpc.stub.StreamObserver;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.EOFException;
 import java.io.IOException;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -45,17 +70,25 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/** Both ends of the stream between members, over a real connection to the peer port, without a log. */
+/** Both ends of the stream between members, over a real connection to the Raft port, without a log. */
 class PeerStreamTest {
     static final MemberId LEADER = new MemberId("m2");
 
-    final Inbox leaderInbox = new Inbox();
+    private final Inbox leaderInbox = new Inbox();
     private final Inbox senderInbox = new Inbox();
     private final ThreadScheduler scheduler = new ThreadScheduler("test-ticker");
     private final String members = member(1) + "," + member(2) + "," + member(3);
-    private PeerServer server;
-    PeerForwarder forwarder;
+    private final AtomicInteger rejections = new AtomicInteger();
+
+    @TempDir
+    Path directory;
+
+    private RatisNode sender;
+    private RatisNode leader;
+    private PeerGrpcService service;
+    private PeerForwarder forwarder;
 
     @BeforeEach
     void start() throws Exception {
@@ -67,11 +100,15 @@ class PeerStreamTest {
                 scheduler,
                 new SystemTicker());
         forwarder.onLoss(senderInbox);
+        forwarder.onRejection(rejections::incrementAndGet);
+        sender = startLog(config("m1", "test"));
+        forwarder.openWith(sender.streams());
     }
 
     @AfterEach
     void stop() {
         forwarder.close();
+        sender.close();
         stopServer();
         scheduler.close();
     }
@@ -171,31 +208,145 @@ class PeerStreamTest {
         assertThat(forwarder.sendCommands(LEADER, many)).isFalse();
     }
 
-    private void startServer(String cluster) throws Exception {
-        GroveConfig config = config("m2", cluster);
-        // In this test, the sender is the only member that the leader needs to know.
-        Member sender = config("m1", cluster).ensemble().selfAddress().member();
-        serve(
-                config,
-                new PeerGrpcService(
-                        config.ensemble(),
-                        leaderInbox,
-                        new SilentLog(Leadership.UNKNOWN),
-                        new KnownSuccession(),
-                        knowing(sender),
-                        FixedSelf.anyOf("m2")));
+    @Test
+    void leaderThatDoesNotKnowTheSenderRejectsItsStream() throws Exception {
+        leader.streams().accept(serviceKnowing("m3", "test")::serviceFor);
+
+        forwarder.sendCommands(LEADER, List.of(envelope(1)));
+
+        await().atMost(TestEnsemble.LONG).until(() -> senderInbox.losses.get() > 0);
+        assertThat(rejections).hasValue(1);
+        assertThat(leaderInbox.commands).isEmpty();
+        assertThatThrownBy(() -> sender.streams().open(LEADER, hello("m2").toByteArray()))
+                .hasMessageContaining("which does not know member m1");
     }
 
-    void stopServer() {
-        server.close();
+    @Test
+    void aStreamForAnotherMemberIsRejected() {
+        assertThatThrownBy(() -> sender.streams().open(LEADER, hello("m3").toByteArray()))
+                .hasMessageContaining("this is member m2, not m3");
     }
 
-    void serve(GroveConfig config, PeerGrpcService service) throws Exception {
-        server = new PeerServer(config, PeerTls.OFF, FixedSelf.anyOf("m2"), service);
-        await().atMost(TestEnsemble.LONG).ignoreException(IOException.class).until(() -> {
+    /** A member of 0.3.0 falls back to the peer port. */
+    @Test
+    void leaderAlsoAcceptsCommandsAtItsPeerPort() throws Exception {
+        GroveConfig config = config("m2", "test");
+        ManagedChannel channel = new PeerDialer(PeerTls.OFF, PeerRoute.NONE, () -> FixedSelf.anyOf("m1"))
+                .open(config.ensemble().selfAddress().member().peerAddress(), options -> options);
+        try (PeerServer server = new PeerServer(config, PeerTls.OFF, FixedSelf.anyOf("m2"), service)) {
             server.start();
-            return true;
+            StreamObserver<ForwardRequest> call =
+                    PeerServiceGrpc.newStub(channel).forward(new Unread());
+            call.onNext(ForwardRequest.newBuilder().setHello(hello("")).build());
+            call.onNext(ForwardRequest.newBuilder()
+                    .setCommands(Commands.newBuilder().addEnvelopes(LogCodec.encodeEnvelope(envelope(1))))
+                    .build());
+
+            await().atMost(TestEnsemble.LONG).until(() -> !leaderInbox.commands.isEmpty());
+            assertThat(leaderInbox.commands).containsExactly(envelope(1));
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
+    @Test
+    void aNetworkFaultIsNotTakenForARejection() {
+        List<IOException> faults = List.of(
+                new SocketException("Connection reset"),
+                new EOFException(),
+                new IOException("TLS failed", new SocketTimeoutException()));
+        AtomicInteger attempts = failAtFirst(faults, CompletableFuture.completedFuture(null));
+
+        await().atMost(TestEnsemble.LONG).until(() -> {
+            forwarder.sendCommands(LEADER, List.of(envelope(1)));
+            return !leaderInbox.commands.isEmpty();
         });
+
+        assertThat(attempts).hasValueGreaterThan(faults.size());
+        assertThat(rejections).hasValue(0);
+    }
+
+    @Test
+    void reportsWaitWhileOneStreamAfterTheOtherStalls() {
+        CompletableFuture<Void> connected = new CompletableFuture<>();
+        AtomicInteger opened = failAtFirst(List.of(new StalledException(800), new StalledException(800)), connected);
+        await().atMost(TestEnsemble.LONG).until(() -> {
+            forwarder.sendCommands(LEADER, List.of());
+            return opened.get() > 2;
+        });
+        ActivityReport report = new ActivityReport(0, Set.of(), false);
+
+        assertThat(forwarder.sendReport(LEADER, report)).isFalse();
+        connected.complete(null);
+        await().atMost(TestEnsemble.LONG).until(() -> forwarder.sendReport(LEADER, report));
+    }
+
+    /**
+     * Makes the first attempts to open a stream fail, and later attempts wait for {@code connected}. Returns the
+     * attempt counter.
+     */
+    private AtomicInteger failAtFirst(List<IOException> failures, CompletableFuture<Void> connected) {
+        AtomicInteger attempts = new AtomicInteger();
+        forwarder.openWith(new MemberStreams() {
+            @Override
+            public MemberStream open(MemberId member, byte[] handshake) throws IOException {
+                int attempt = attempts.getAndIncrement();
+                if (attempt < failures.size()) {
+                    throw failures.get(attempt);
+                }
+                connected.join();
+                return sender.streams().open(member, handshake);
+            }
+
+            @Override
+            public void accept(Acceptor acceptor) {}
+        });
+        return attempts;
+    }
+
+    private static Hello hello(String receiver) {
+        return Hello.newBuilder()
+                .setCluster("test")
+                .setMember("m1")
+                .setReceiver(receiver)
+                .build();
+    }
+
+    private void startServer(String cluster) throws Exception {
+        service = serviceKnowing("m1", cluster);
+        leader = startLog(config("m2", cluster));
+        leader.streams().accept(service::serviceFor);
+    }
+
+    private PeerGrpcService serviceKnowing(String member, String cluster) {
+        return new PeerGrpcService(
+                config("m2", cluster).ensemble(),
+                leaderInbox,
+                new SilentLog(Leadership.UNKNOWN),
+                new KnownSuccession(),
+                knowing(config(member, cluster).ensemble().selfAddress().member()));
+    }
+
+    private void stopServer() {
+        leader.close();
+    }
+
+    private RatisNode startLog(GroveConfig config) throws Exception {
+        GroveConfig.Ensemble ensemble = config.ensemble();
+        RatisSettings settings = new RatisSettings(
+                ensemble.cluster(),
+                ensemble.self(),
+                ensemble.members().stream().map(MemberAddress::member).toList(),
+                "127.0.0.1",
+                Storages.in(directory.resolve(ensemble.cluster() + ensemble.self())),
+                // Only the ports are needed, so no election begins.
+                RatisSettings.Timing.ofElections(50_000, 60_000),
+                PeerTls.OFF,
+                PeerRoute.NONE);
+        RatisNode node = new RatisNode(
+                settings, new Unused(), leadership -> {}, new SimpleMeterRegistry(), why -> {}, FeatureLevel.KNOWN);
+        node.start();
+        return node;
     }
 
     static MemberAdministration knowing(Member other) {
@@ -211,7 +362,7 @@ class PeerStreamTest {
                 1_000);
     }
 
-    final GroveConfig config(String member, String cluster) {
+    private GroveConfig config(String member, String cluster) {
         try {
             return ConfigLoader.load(List.of(
                             "--cluster=" + cluster,
@@ -233,6 +384,25 @@ class PeerStreamTest {
         return new CommandEnvelope(new SessionId(7), 1, number, number - 1, Caller.ANONYMOUS, new Command.Barrier());
     }
 
+    private static final class Unused implements AppliedListener {
+        @Override
+        public void applied(List<Applied> commands) {}
+
+        @Override
+        public void restored(MachineState state) {}
+    }
+
+    private static final class Unread implements StreamObserver<ForwardResponse> {
+        @Override
+        public void onNext(ForwardResponse response) {}
+
+        @Override
+        public void onError(Throwable cause) {}
+
+        @Override
+        public void onCompleted() {}
+    }
+
     static final class Inbox implements PeerInbox {
         final List<CommandEnvelope> commands = java.util.Collections.synchronizedList(new ArrayList<>());
         private final List<ReadIndexRequest> requests = new CopyOnWriteArrayList<>();
@@ -252,9 +422,6 @@ class PeerStreamTest {
         }
 
         @Override
-        public void activityReceived(Collection<SessionId> sessions) {}
-
-        @Override
         public void pauseReceived(WritePause pause) {
             pauses.add(pause);
         }
@@ -267,7 +434,7 @@ class PeerStreamTest {
         }
 
         @Override
-        public void readIndexResponseReceived(MemberId by, ReadIndexResponse response) {
+        public void readIndexResponseReceived(ReadIndexResponse response) {
             points.add(response);
         }
 
@@ -280,7 +447,7 @@ class PeerStreamTest {
         }
 
         @Override
-        public void confirmationReceived(MemberId by, Confirmation response) {
+        public void confirmationReceived(Confirmation response) {
             responses.add(response);
         }
 

@@ -28,10 +28,10 @@ class SocketCarrierTest {
     private final List<Throwable> breaks = new ArrayList<>();
     private final PeerStream stream = new PeerStream(PeerStreamTest.LEADER, new PeerStream.Listener() {
         @Override
-        public void responseReceived(PeerStream from, Confirmation response) {}
+        public void responseReceived(Confirmation response) {}
 
         @Override
-        public void responseReceived(PeerStream from, ReadIndexResponse response) {}
+        public void responseReceived(ReadIndexResponse response) {}
 
         @Override
         public void lost(PeerStream from) {}

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.command.Command;
 import io.grove.command.Expected;
-import io.grove.replication.MemberId;
 import io.grove.server.pipeline.SessionStream;
 import io.grove.server.request.Consistency;
 import io.grove.server.request.Credential;
@@ -15,7 +14,6 @@ import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply;
 import io.grove.server.request.Request;
 import io.grove.server.request.ServerResponse;
-import io.grove.server.session.Confirmation;
 import io.grove.server.session.OutboundFrame;
 import io.grove.server.session.Renewal;
 import io.grove.server.session.ResponseEncoder;
@@ -123,41 +121,6 @@ class ConfirmationsTest {
         ensemble.time.advance(TIMEOUT_MS / 3);
 
         assertThat(frames(stream)).singleElement().isInstanceOf(OutboundFrame.Progress.class);
-    }
-
-    @Test
-    void aLeaderOfAnEarlierVersionConfirmsByBarriers() {
-        ensemble.stopRespondingToReports();
-        ensemble.log.dropLeader();
-        ensemble.log.elect();
-        ensemble.time.advance(2 * STALENESS_MAX_MS);
-        SimNode follower = node(false);
-        assertThat(follower.core().isInContact()).isTrue();
-        SessionStream stream = connect(follower);
-        open(stream, TIMEOUT_MS);
-
-        stream.heartbeat();
-        ensemble.time.advance(2 * TICK_MS);
-        assertThat(frames(stream)).singleElement().isInstanceOf(OutboundFrame.Progress.class);
-
-        new Nemesis(ensemble).inflict(Fault.MUTE, follower, FOREVER_MS);
-        stream.heartbeat();
-        ensemble.time.advance(TIMEOUT_MS / 3);
-        assertThat(frames(stream)).containsExactly(SENT_AWAY);
-    }
-
-    @Test
-    void lateResponseFromAFormerLeaderDoesNotDisableTheBarrierFallback() {
-        ensemble.stopRespondingToReports();
-        ensemble.log.dropLeader();
-        ensemble.log.elect();
-        ensemble.time.advance(50);
-        SimNode follower = node(false);
-
-        follower.core().peerInbox().confirmationReceived(new MemberId("former"), new Confirmation.NotLeading());
-        ensemble.time.advance(2 * STALENESS_MAX_MS);
-
-        assertThat(follower.core().isInContact()).isTrue();
     }
 
     /**

@@ -4,11 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.api.internal.lock.LockNote;
 import io.grove.command.Command;
-import io.grove.command.CommandEnvelope;
 import io.grove.command.Expected;
 import io.grove.command.Result;
-import io.grove.machine.Applied;
-import io.grove.machine.CoordinationMachine;
 import io.grove.server.longpoll.LockClaim;
 import io.grove.server.longpoll.Recipe;
 import io.grove.server.request.Credential;
@@ -16,7 +13,6 @@ import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply;
 import io.grove.server.request.ServerResponse;
 import io.grove.server.watch.QueueHead;
-import io.grove.server.write.ContenderCreates;
 import io.grove.tree.Acl;
 import io.grove.tree.CreateMode;
 import io.grove.tree.ZnodePath;
@@ -311,16 +307,6 @@ class LockCallsTest {
     }
 
     @Test
-    void aRepeatedCallFindsItsContenderWithTheDataOfEitherRelease() {
-        LockClaim claim = new LockClaim(
-                scene.open(), new ZnodePath("/lock"), Recipe.LOCK, LockNote.EXCLUSIVE.withName("host"), Acl.OPEN);
-        Reply.Contender held = contender(scene.at(0).lock(claim.forEarlierMembers(), 0));
-
-        assertThat(claim.forEarlierMembers().creation().data()).asString().isEqualTo("exclusive host");
-        assertThat(contender(scene.at(1).lock(claim, 0))).isEqualTo(held);
-    }
-
-    @Test
     void aSessionCannotChangeItsClaim() {
         LockClaim claim = claim(1);
         Reply.Contender held = contender(scene.at(0).lock(claim, 0));
@@ -410,17 +396,6 @@ class LockCallsTest {
         assertThat(scene.rejection(scene.at(1).lock(forged, 0)).reason()).isEqualTo(RejectionReason.WRONG_SECRET);
         assertThat(scene.rejection(scene.at(1).unlock(forged, held.token())).reason())
                 .isEqualTo(RejectionReason.WRONG_SECRET);
-    }
-
-    @Test
-    void aLeaderOfAnEarlierReleaseLogsAFailureThatIsRecognized() {
-        LockClaim claim = claim(1);
-        Command logged = ContenderCreates.conditional(claim.creation(), 7);
-        Applied applied =
-                CoordinationMachine.apply(scene.ensemble.oracle.state(), 0, CommandEnvelope.ofEnsemble(logged));
-
-        assertThat(ContenderCreates.wasNotEvaluated((Reply.Rejection) Reply.of(applied)))
-                .isTrue();
     }
 
     private LockClaim claim(int permits) {

@@ -91,9 +91,7 @@ class ReadRoundsTest {
         CompletableFuture<ServerResponse> late = sync(follower);
 
         for (int i = 0; i < 2; i++) {
-            follower.core()
-                    .peerInbox()
-                    .readIndexResponseReceived(node(true).id(), new ReadIndexResponse(1, OptionalLong.of(before)));
+            follower.core().peerInbox().readIndexResponseReceived(new ReadIndexResponse(1, OptionalLong.of(before)));
             ensemble.time.advance(SOON_MS);
         }
 
@@ -164,25 +162,17 @@ class ReadRoundsTest {
     }
 
     @Test
-    void readsUseBarriersOnlyWhileTheLeaderRunsAnEarlierVersion() {
-        ensemble.stopRespondingToReports();
-        changeLeader();
-        long written = write();
-        CompletableFuture<ServerResponse> read = sync(node(false));
-        ensemble.time.advance(SOON_MS);
-        assertThat(ensemble.oracle.at(zxidOf(read)).envelope().command()).isInstanceOf(Command.Barrier.class);
-        assertThat(zxidOf(read)).isGreaterThan(written);
-
-        ensemble.peers.resumeRespondingToReports();
+    void firstReadUnderANewLeaderWritesNothing() {
         changeLeader();
         long zxid = ensemble.oracle.zxid();
-        read = sync(node(false));
+        CompletableFuture<ServerResponse> read = sync(node(false));
         ensemble.time.advance(SOON_MS);
+
         assertThat(zxidOf(read)).isEqualTo(zxid);
         assertThat(ensemble.oracle.zxid()).isEqualTo(zxid);
     }
 
-    /** Clients of earlier versions treat any response as a session renewal. */
+    /** ZooKeeper clients treat any response as a session renewal. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void readDoesNotSucceedOnceTheSessionsExpiryIsProposed(boolean atLeader) {

@@ -168,11 +168,6 @@ public final class SimEnsemble {
         return log.leads(node.id());
     }
 
-    /** From now on leaders accept activity reports without responding, as earlier versions do. */
-    public void stopRespondingToReports() {
-        peers.stopRespondingToReports();
-    }
-
     /** Sabotage: from now on followers confirm heartbeats without asking the leader. */
     public void letFollowersConfirm() {
         oracle.sabotage = new Sabotage() {

@@ -38,7 +38,6 @@ final class SimPeers {
     private final Set<MemberId> deaf = new HashSet<>();
     private final Set<MemberId> undialable = new HashSet<>();
     private final Set<MemberId> unsendable = new HashSet<>();
-    private boolean respondsToReports = true;
     private double lossProbability;
     private BiConsumer<SessionId, MemberId> heartbeatListener = (session, member) -> {};
 
@@ -72,17 +71,6 @@ final class SimPeers {
     /** The members whose attempts to send activity reports fail immediately, because they have no stream. */
     Set<MemberId> unsendable() {
         return unsendable;
-    }
-
-    /**
-     * From now on leaders accept activity reports and read index requests without responding, as earlier versions do.
-     */
-    void stopRespondingToReports() {
-        respondsToReports = false;
-    }
-
-    void resumeRespondingToReports() {
-        respondsToReports = true;
     }
 
     void heal() {
@@ -164,13 +152,9 @@ final class SimPeers {
         public boolean sendReadIndexRequest(MemberId leader, ReadIndexRequest request) {
             MemberProcess sender = processes.get(from);
             Consumer<ReadIndexResponse> onResponse = response ->
-                    sender.clock().execute(() -> sender.core().peerInbox().readIndexResponseReceived(leader, response));
+                    sender.clock().execute(() -> sender.core().peerInbox().readIndexResponseReceived(response));
             return sendHeartbeats(leader, to -> {
                 request.readers().forEach(session -> heartbeatListener.accept(session, leader));
-                if (!respondsToReports) {
-                    to.activityReceived(request.readers());
-                    return;
-                }
                 to.readIndexRequestReceived(request, response -> {
                     sendBack(leader, () -> onResponse.accept(response));
                     if (isLost()) {
@@ -192,16 +176,12 @@ final class SimPeers {
         public boolean sendReport(MemberId leader, ActivityReport report) {
             MemberProcess sender = processes.get(from);
             Consumer<Confirmation> onResponse = response ->
-                    sender.clock().execute(() -> sender.core().peerInbox().confirmationReceived(leader, response));
+                    sender.clock().execute(() -> sender.core().peerInbox().confirmationReceived(response));
             if (log.sabotage().confirmsItself()) {
                 onResponse.accept(new Confirmation.Granted(report.stamp(), Set.of()));
             }
             return sendHeartbeats(leader, to -> {
                 report.alive().forEach(session -> heartbeatListener.accept(session, leader));
-                if (!respondsToReports) {
-                    to.activityReceived(report.alive());
-                    return;
-                }
                 to.reportReceived(report, response -> sendBack(leader, () -> onResponse.accept(response)));
             });
         }

@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data of a contender's znode: the maximum number of lock holders, and the contender's name. Older clients write no
- * data, which means an exclusive contender without a name.
+ * The data of a contender's znode: the maximum number of lock holders, and the contender's name. No data means an
+ * exclusive contender without a name.
  *
  * @param holders how many may hold the lock at the same time; {@link #SHARED_BY_ALL} for readers
  * @param name a display name, may be empty
@@ -51,7 +51,7 @@ public record LockNote(int holders, String name) {
     }
 
     /** The data in the form that always begins with the kind of contender. */
-    public byte[] dataWithKind() {
+    private byte[] dataWithKind() {
         String word = holders == 1 ? EXCLUSIVE_WORD : isShared() ? SHARED_WORD : SLOTS_WORD + holders;
         return (name.isEmpty() ? word : word + " " + name).getBytes(UTF_8);
     }

@@ -30,8 +30,8 @@ public record Frame(int code, byte[] body) {
         return body;
     }
 
-    /** Whether this is the response of an earlier version, which does not know requests with this code. */
-    public boolean isUnknownCode(int requestCode) {
+    /** Whether this is the response of a member that does not know requests with this code. */
+    boolean isUnknownCode(int requestCode) {
         return code == FAILURE
                 && new String(body, StandardCharsets.UTF_8).endsWith("no request has the code " + requestCode);
     }

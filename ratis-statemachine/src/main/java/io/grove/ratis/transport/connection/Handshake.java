@@ -1,37 +1,36 @@
 package io.grove.ratis.transport.connection;
 
+import io.grove.replication.Baseline;
 import io.grove.replication.IdentityHandshake;
 import io.grove.replication.MemberId;
 import io.grove.replication.Recognition;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
-import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
-import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 
 /**
- * The identity handshake: a connection's first request and its response, each with an {@link IdentityHandshake}. A
- * member of an earlier version responds that it does not know the request, and keeps the connection. Thread-safe.
+ * The identity handshake: a connection's first request and its response, each with an {@link IdentityHandshake}.
+ * Thread-safe.
  */
 public final class Handshake {
     /** The request code, which follows the codes of {@link SocketStream}. */
-    public static final int HANDSHAKE = 8;
+    static final int HANDSHAKE = 8;
 
     /** The code of a rejection, after which the connection is closed. */
     private static final int REJECTED = 9;
 
-    private static final String OF_EARLIER_VERSIONS = "no request has the code " + HANDSHAKE;
-
-    /** The first byte of each of Ratis's requests, whose field 1 is the header. */
-    private static final int HEADER_TAG = 10;
+    /**
+     * Distinguishes 0.3.0 from older releases, which do not know the request. Its body is malformed, so that the member
+     * fails it without doing anything.
+     */
+    private static final byte[] RELEASE_CHECK = Frame.encode(RaftCall.TRIAL_VOTE.code(), new byte[1]);
 
     private final Recognition recognition;
+    private final Baseline baseline;
 
     public Handshake(Recognition recognition) {
         this.recognition = recognition;
+        this.baseline = recognition.baseline();
     }
 
     /** Performs the handshake on a new connection; throws an exception unless both sides accept each other. */
@@ -39,57 +38,70 @@ public final class Handshake {
         IdentityHandshake sent = recognition.handshake(member);
         // The other member sends nothing more before the next request, so no data is left in this temporary
         // connection's buffer.
-        Frame response = new PeerConnection(link, Entrance.WELCOME_BYTES_MAX).ask(frame(HANDSHAKE, sent), timeoutMs);
+        PeerConnection connection = new PeerConnection(link, Entrance.WELCOME_BYTES_MAX);
+        Frame response = connection.ask(frame(HANDSHAKE, sent), timeoutMs);
+        if (response.isUnknownCode(HANDSHAKE)) {
+            throw new IOException(baseline.reject(member));
+        }
         String text = new String(response.body(), StandardCharsets.UTF_8);
-        boolean isEarlier = response.code() == Frame.FAILURE && text.endsWith(OF_EARLIER_VERSIONS);
-        if (response.code() == Frame.FAILURE && !isEarlier) {
+        if (response.code() == Frame.FAILURE) {
             throw new IOException("refused: " + text);
         }
-        if (response.code() == REJECTED
-                || !recognition.recognises(sent, isEarlier ? Optional.empty() : Optional.of(text))) {
-            String address = link.channel().socket().getInetAddress().getHostAddress();
-            throw new IOException(recognition.callFailed(sent, address, text));
+        if (response.code() == REJECTED || !recognition.recognises(sent, text)) {
+            throw new IOException(recognition.callFailed(sent, host(link), text));
         }
+        if (!IdentityHandshake.parse(text).statesProtocol()
+                && connection.ask(RELEASE_CHECK, timeoutMs).isUnknownCode(RaftCall.TRIAL_VOTE.code())) {
+            throw new IOException(baseline.reject(member));
+        }
+        baseline.accept(member);
     }
 
     /**
-     * Checks a connection's first request, and responds if it is a handshake or is rejected.
-     * @return whether the caller may continue
+     * Checks a connection's first request, and responds to it.
+     *
+     * @return the caller's handshake
+     * @throws IOException if the caller is rejected, after which the connection must be closed
      */
-    public boolean admits(Frame first, Link link) throws IOException {
-        if (first.code() == HANDSHAKE) {
-            String from = link.channel().socket().getInetAddress().getHostAddress();
-            boolean isRejected = recognition
-                    .rejectionOfCaller(new String(first.body(), StandardCharsets.UTF_8), from)
-                    .isPresent();
-            link.out().write(frame(isRejected ? REJECTED : Frame.RESPONSE, recognition.handshake()));
-            return !isRejected;
+    public IdentityHandshake admit(Frame first, Link link) throws IOException {
+        if (first.code() != HANDSHAKE) {
+            throw fail(link, baseline.rejectWithoutHandshake(host(link)));
         }
-        Optional<String> rejection = first.code() == SocketStream.OPEN
-                ? Optional.empty()
-                : recognition.rejectionWithoutHandshake(sender(first));
-        if (rejection.isPresent()) {
-            link.out().write(Frame.encode(Frame.FAILURE, rejection.get().getBytes(StandardCharsets.UTF_8)));
+        String text = new String(first.body(), StandardCharsets.UTF_8);
+        Optional<String> mismatch = recognition.rejectionOfCaller(text, host(link));
+        if (mismatch.isPresent()) {
+            link.out().write(frame(REJECTED, recognition.handshake()));
+            throw new IOException(mismatch.get());
         }
-        return rejection.isEmpty();
+        IdentityHandshake caller = IdentityHandshake.parse(text);
+        requireSupported(caller, link);
+        link.out().write(frame(Frame.RESPONSE, recognition.handshake()));
+        return caller;
     }
 
-    private static String sender(Frame request) throws IOException {
-        CodedInputStream in = CodedInputStream.newInstance(request.body());
-        ByteString header =
-                request.body().length > 0 && in.readRawByte() == HEADER_TAG ? in.readBytes() : ByteString.EMPTY;
-        return RaftRpcRequestProto.parseFrom(header).getRequestorId().toStringUtf8();
+    /**
+     * Rejects a request if its caller is known to be too old, which may turn out after its connection was admitted.
+     *
+     * @throws IOException if the caller is rejected, after which the connection must be closed
+     */
+    public void requireSupported(IdentityHandshake caller, Link link) throws IOException {
+        Optional<String> rejection = baseline.rejectionOf(caller);
+        if (rejection.isPresent()) {
+            throw fail(link, rejection.get());
+        }
+    }
+
+    /** Sends the reason for a rejection to the caller, and returns the exception that ends the connection. */
+    private static IOException fail(Link link, String reason) throws IOException {
+        link.out().write(Frame.encode(Frame.FAILURE, reason.getBytes(StandardCharsets.UTF_8)));
+        return new IOException(reason);
+    }
+
+    private static String host(Link link) {
+        return link.channel().socket().getInetAddress().getHostAddress();
     }
 
     private static byte[] frame(int code, IdentityHandshake handshake) {
         return Frame.encode(code, handshake.encode().getBytes(StandardCharsets.UTF_8));
-    }
-
-    /** Rejects a reply from the wrong member, because earlier versions reply to any request. */
-    public static void requireFrom(RaftPeerId asked, RaftRpcReplyProto response) throws IOException {
-        if (!response.getReplyId().equals(asked.toByteString())) {
-            throw new IOException(
-                    "member " + response.getReplyId().toStringUtf8() + " answers at the address of member " + asked);
-        }
     }
 }

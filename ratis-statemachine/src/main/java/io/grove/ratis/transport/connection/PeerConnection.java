@@ -86,7 +86,7 @@ public final class PeerConnection implements Closeable {
     }
 
     private static boolean answersProbe(Frame frame) {
-        return Receipt.of(frame) != null || Probe.isRejection(frame);
+        return Receipt.of(frame) != null;
     }
 
     /** The underlying connection, for reuse after the last response. */

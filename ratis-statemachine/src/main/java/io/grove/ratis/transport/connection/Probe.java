@@ -33,9 +33,4 @@ public record Probe(int silenceMaxMs, byte[] heartbeat) {
         }
         return new Probe(silenceMaxMs, Arrays.copyOfRange(body, Integer.BYTES, body.length));
     }
-
-    /** Whether this is the reply of an earlier version, which does not understand probes. */
-    public static boolean isRejection(Frame reply) {
-        return reply.isUnknownCode(CODE);
-    }
 }

@@ -45,7 +45,7 @@ public record RaftCall<Q extends MessageLite, A extends MessageLite>(
      */
     public static final RaftCall<Empty, Int32Value> STAND_BY = new RaftCall<>(10, Empty.parser(), Int32Value.parser());
 
-    /** Asks whether a follower understands {@link #TELL_SYNCED}. */
+    /** A leader of 0.3.0 asks whether a follower understands {@link #TELL_SYNCED}. */
     public static final RaftCall<Empty, Empty> OFFER_SYNCED = new RaftCall<>(11, Empty.parser(), Empty.parser());
 
     /** Sends the leader's synced index in the commit index field, see {@code EarlyCommit}. It has no response. */

@@ -19,7 +19,7 @@ public record SocketStream(EntryStream connection, Runnable received, Consumer<C
 
     private static final int MESSAGE = 7;
 
-    /** An empty message that tests the connection, because the service at the other end responds in every version. */
+    /** An empty message that tests the connection, because the service at the other end responds to it. */
     public static byte[] probe() {
         return Frame.encode(MESSAGE, new byte[0]);
     }

@@ -42,7 +42,7 @@ final class LockGrpcService extends LockServiceGrpc.LockServiceImplBase {
                 Operation.LOCK,
                 observer,
                 timeoutMs -> {
-                    LockClaim claim = claim(request);
+                    LockClaim claim = LockMapping.claim(request);
                     boolean isWrite = !claim.isQueued(services.core().state());
                     requests.record(
                             Operation.LOCK,
@@ -55,11 +55,6 @@ final class LockGrpcService extends LockServiceGrpc.LockServiceImplBase {
                 response -> LockMapping.toProto((Reply.Contender) response.reply())
                         .setHeader(headers.of(response))
                         .build());
-    }
-
-    private LockClaim claim(LockRequest request) {
-        LockClaim claim = LockMapping.claim(request);
-        return services.digests().census().allowsPlainLockValues() ? claim : claim.forEarlierMembers();
     }
 
     @Override

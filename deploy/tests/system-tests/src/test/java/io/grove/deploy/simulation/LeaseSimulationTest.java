@@ -35,12 +35,6 @@ class LeaseSimulationTest {
     }
 
     @Test
-    void noSessionExpiresWithinLeaseWhenLeaderRunsEarlierVersion() {
-        assertThat(expiriesUnderPartitions(SimEnsemble::stopRespondingToReports))
-                .isGreaterThan(EXPIRIES_MIN);
-    }
-
-    @Test
     void detectsFollowerThatConfirmsHeartbeatsWithoutLeader() {
         assertThatThrownBy(() -> expiriesUnderPartitions(SimEnsemble::letFollowersConfirm))
                 .rootCause()
