@@ -126,12 +126,7 @@ public final class EnsembleChecks {
     /** All findings, the worst first. */
     public List<Finding> findings() {
         Stream<Finding> unverified = responses.keySet().stream().flatMap(this::unverifiedData);
-        return Stream.of(
-                        diagnosis.findings().stream(),
-                        failures.values().stream(),
-                        unverified,
-                        callerFindings.stream(),
-                        diagnosis.uncheckedVersions(responses.keySet()).stream())
+        return Stream.of(diagnosis.findings().stream(), failures.values().stream(), unverified, callerFindings.stream())
                 .flatMap(findings -> findings)
                 .sorted(Comparator.comparing(Finding::severity))
                 .toList();
@@ -139,10 +134,7 @@ public final class EnsembleChecks {
 
     private Stream<Finding> unverifiedData(String id) {
         GetStatusResponse response = responses.get(id);
-        if (response == null
-                || !response.hasChecks()
-                || !verifiesData.test(id)
-                || response.getChecks().getDataVerified()) {
+        if (response == null || !verifiesData.test(id) || response.getChecks().getDataVerified()) {
             return Stream.empty();
         }
         return Stream.of(notChecked(
@@ -156,8 +148,6 @@ public final class EnsembleChecks {
                         verdict.obstacles().stream(), failures.values().stream(), unverifiedData(member))
                 .flatMap(findings -> findings)
                 .toList();
-        // Omits the list of unchecked members if a query failed, because the diagnosis would mistake that member for
-        // one of an earlier version.
-        return new StopVerdict(obstacles, failures.isEmpty() ? verdict.unchecked() : List.of(), verdict.leaders());
+        return new StopVerdict(obstacles, verdict.leaders());
     }
 }

@@ -10,7 +10,6 @@ import io.grove.api.internal.health.ProductionRules;
 import io.grove.api.v1.GetStatusResponse;
 import io.grove.api.v1.Health;
 import io.grove.api.v1.MemberLink;
-import io.grove.api.v1.ResponseHeader;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
 import io.grove.server.endpoint.EndpointServices;
@@ -79,8 +78,6 @@ final class MembersPage implements Page {
         return member.id().equals(self)
                 ? CompletableFuture.completedFuture(new StatusResult(clients.status(), ""))
                 : peers.status(member.peerAddress())
-                        .exceptionallyCompose(
-                                silent -> peers.describe(member.peerAddress()).thenApply(MembersPage::ofEarlierVersion))
                         .handle((status, failure) -> failure == null
                                 ? new StatusResult(status, "")
                                 : new StatusResult(null, PeerCalls.reason(failure)));
@@ -95,15 +92,6 @@ final class MembersPage implements Page {
             visible.setChecks(CheckMapping.withoutDetails(status.getChecks()));
         }
         return visible.build();
-    }
-
-    /** Builds a minimal status for an older member that does not support the status request, during an upgrade. */
-    private static GetStatusResponse ofEarlierVersion(Description description) {
-        return GetStatusResponse.newBuilder()
-                .setHeader(ResponseHeader.newBuilder()
-                        .setMember(description.self().id().value()))
-                .setLeader(description.leader().map(MemberId::value).orElse(""))
-                .build();
     }
 
     private JsonObject json(Description known, Map<Member, StatusResult> results, boolean mayObserve) {

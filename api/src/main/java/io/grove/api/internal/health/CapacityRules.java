@@ -56,23 +56,16 @@ final class CapacityRules {
      */
     static Stream<Finding> nearLimit(GetStatusResponse status) {
         return status.getCapacitiesList().stream()
-                .filter(capacity -> ensembleShare(capacity) >= ENSEMBLE_SHARE_MAX)
+                .filter(capacity -> capacity.getEnsembleShare() >= ENSEMBLE_SHARE_MAX)
                 .map(capacity -> {
                     Resource resource = Resource.of(capacity);
                     String sentence = capacity.getUsed() < capacity.getAdmissionLimit()
-                            ? " would use " + Math.round(100 * ensembleShare(capacity)) + "% of its capacity for "
+                            ? " would use " + Math.round(100 * capacity.getEnsembleShare()) + "% of its capacity for "
                                     + resource.name() + " if all clients moved to it, and could then reject new "
                             : " has no capacity for more " + resource.name() + ", and rejects new ";
                     return new Finding(
                             NEAR_LIMIT, Severity.WARNING, id(status) + sentence + resource.demand(), resource.next());
                 });
-    }
-
-    /** Members of earlier versions report no share, and reject new demand by their own admission limit. */
-    private static double ensembleShare(Capacity capacity) {
-        return capacity.getEnsembleShare() > 0
-                ? capacity.getEnsembleShare()
-                : (double) capacity.getUsed() / Math.max(1, capacity.getAdmissionLimit());
     }
 
     /** Warns about each resource of the stopped member for which the other members have too little free capacity. */

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 
 /**
  * The rules that diagnose an ensemble from its members' status responses. {@code grove status}, {@code grove doctor},
- * the explanations of failed commands and the console use them. Members of earlier versions leave fields empty, so an
- * empty field never counts as a disagreement between members.
+ * the explanations of failed commands and the console use them. An empty field never counts as a disagreement between
+ * members.
  */
 public final class Diagnosis {
     static final Next ADD_VOTERS = Next.change("add voters with 'grove members add', until there are three or five");
@@ -31,6 +31,10 @@ public final class Diagnosis {
 
     /** A member that is more log entries behind the leader than this is catching up, or stuck. */
     private static final long LAG_MAX = 10_000;
+
+    /** What the operator has to do about a member that is too old. Members log the same words. */
+    public static final String UPGRADE_STEP = "upgrade that member to 0.3.0 first, or stop all members and start them"
+            + " with this release (docs/operate/upgrade.md, \"From a release before 0.3\")";
 
     /** The fields that identify an ensemble. */
     private static final List<Function<GetStatusResponse, String>> IDENTITY = List.of(
@@ -137,31 +141,22 @@ public final class Diagnosis {
                 .toList();
     }
 
-    /**
-     * Whether a member can be stopped now. The status requests must have asked for self-checks, because a response
-     * without them is taken to come from an earlier version.
-     */
+    /** Whether a member can be stopped now. The status requests must have asked for self-checks. */
     public StopVerdict stopVerdict(String member) {
         StopVerdict verdict = stops.verdict(member);
         // Diverged state is an obstacle: such a member stops itself, and stopping another member may then cost the
         // majority. If the verdict has obstacles, unresponsive members are reported too, because they may be the cause.
         Stream<Finding> causes = verdict.obstacles().isEmpty() ? Stream.empty() : unresponsiveMembers();
         List<Finding> obstacles = Stream.of(
-                        outage().stream(), mixedEnsembles(), differences(), verdict.obstacles().stream(), causes)
+                        outage().stream(),
+                        outdatedMembers(),
+                        mixedEnsembles(),
+                        differences(),
+                        verdict.obstacles().stream(),
+                        causes)
                 .flatMap(Function.identity())
                 .toList();
-        return new StopVerdict(obstacles, verdict.unchecked(), verdict.leaders());
-    }
-
-    /** A note that names the members that were asked for self-checks, but whose version does not support them. */
-    public Optional<Finding> uncheckedVersions(Collection<String> asked) {
-        List<String> earlier = responses.values().stream()
-                .filter(status -> !status.hasChecks() && asked.contains(id(status)))
-                .map(Diagnosis::id)
-                .toList();
-        return earlier.isEmpty()
-                ? Optional.empty()
-                : Optional.of(StopRules.ofEarlierVersion(earlier, "links, settings and files"));
+        return new StopVerdict(obstacles, verdict.leaders());
     }
 
     /** Why the ensemble is unavailable; empty when it is available. */
@@ -217,8 +212,24 @@ public final class Diagnosis {
 
     /** The problems of individual members, the worst first. */
     public Stream<Finding> memberProblems() {
-        return Stream.of(mixedEnsembles(), differences(), unresponsiveMembers(), unreadiness(), lags())
+        return Stream.of(
+                        outdatedMembers(),
+                        mixedEnsembles(),
+                        differences(),
+                        unresponsiveMembers(),
+                        unreadiness(),
+                        lags())
                 .flatMap(Function.identity());
+    }
+
+    /** Reports the members that run a release before 0.3, whose responses lack facts that the other rules rely on. */
+    public Stream<Finding> outdatedMembers() {
+        return responses.values().stream()
+                .filter(status -> status.getVersion().matches("0\\.[12]\\..*"))
+                .flatMap(status -> memberProblem(
+                        StopRules.NOT_CHECKED,
+                        "member " + id(status) + " runs a release before 0.3: " + UPGRADE_STEP,
+                        Next.grove("status")));
     }
 
     /** Reports that the server list contains members of several ensembles. */
@@ -362,8 +373,7 @@ public final class Diagnosis {
     }
 
     private static String versionOf(GetStatusResponse status) {
-        return (status.getVersion().isEmpty() ? "an earlier version" : status.getVersion())
-                + (status.getCommit().isEmpty() ? "" : " (commit " + status.getCommit() + ")");
+        return status.getVersion() + (status.getCommit().isEmpty() ? "" : " (commit " + status.getCommit() + ")");
     }
 
     private List<String> responsiveVoters() {

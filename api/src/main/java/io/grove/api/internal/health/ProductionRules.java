@@ -41,8 +41,8 @@ public final class ProductionRules {
             if (status.hasSetup()) {
                 rules.resources(status, responses);
             } else {
-                String why = "not fully checked: you lack the duty observe, or the member runs an earlier version";
-                rules.add(id(status), "GroveNotChecked", why, "ask as an administrator, or upgrade the member");
+                String why = "not fully checked: you lack the duty observe";
+                rules.add(id(status), "GroveNotChecked", why, "ask as an administrator");
             }
         }
         silent.forEach(name -> rules.add(name, "GroveNotChecked", "not checked", "run 'grove status'"));

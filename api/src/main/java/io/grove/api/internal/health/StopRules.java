@@ -6,13 +6,11 @@ import static io.grove.api.internal.health.Diagnosis.id;
 import io.grove.api.internal.health.Finding.Next;
 import io.grove.api.internal.health.Finding.Severity;
 import io.grove.api.v1.GetStatusResponse;
-import io.grove.api.v1.Health;
 import io.grove.api.v1.MemberLink;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -33,23 +31,19 @@ final class StopRules {
         this.checks = checks;
     }
 
-    /** The loss of a member, assuming that unreported links work. */
-    private MemberLoss atBest(String lost) {
-        return new MemberLoss(lost, responses, voters, (from, to) -> works(from, to, true));
+    private MemberLoss loss(String lost) {
+        return new MemberLoss(lost, responses, voters, this::works);
     }
 
-    private MemberLoss atWorst(String lost) {
-        return new MemberLoss(lost, responses, voters, (from, to) -> works(from, to, false));
-    }
-
-    private boolean works(String from, String to, boolean ifUnreported) {
-        return checks.link(from, to).map(link -> link.getProblem().isEmpty()).orElse(ifUnreported);
+    /** Whether a link works; an unreported link is assumed to. */
+    private boolean works(String from, String to) {
+        return checks.link(from, to).map(link -> link.getProblem().isEmpty()).orElse(true);
     }
 
     /** The voters whose loss stops all writes because of broken links, although enough others would be left. */
     Stream<Finding> singlePointsOfFailure() {
         return voters.stream().flatMap(voter -> {
-            MemberLoss loss = atBest(voter);
+            MemberLoss loss = loss(voter);
             boolean isForLinks = loss.leaders().isEmpty() && loss.remaining().size() >= loss.majority();
             return isForLinks ? Stream.of(writesStop(voter, loss)) : Stream.empty();
         });
@@ -85,9 +79,8 @@ final class StopRules {
     }
 
     StopVerdict verdict(String member) {
-        MemberLoss loss = atBest(member);
+        MemberLoss loss = loss(member);
         List<Finding> obstacles = new ArrayList<>(changeOfVoters().stream().toList());
-        List<Finding> unchecked = new ArrayList<>();
         if (loss.leaders().isEmpty()) {
             obstacles.add(writesStop(member, loss));
             if (loss.remaining().size() >= loss.majority()) {
@@ -107,82 +100,24 @@ final class StopRules {
             // any remaining voter may be the leader.
             List<String> partners = loss.keepsLeader() ? loss.leaders() : loss.remaining();
             partners.forEach(partner -> brokenRejoinLinks(member, partner).forEach(obstacles::add));
-            if (!status.get().hasChecks()) {
-                unchecked.add(ofEarlierVersion(List.of(member), "its links, settings and files"));
-            }
-            List<String> unreported = withoutChecks(dependsOn(member, loss, partners));
-            if (!unreported.isEmpty()) {
-                unchecked.add(ofEarlierVersion(unreported, "links to other members"));
-            }
             if (!loss.leaders().isEmpty()) {
-                checkCapacity(status.get(), obstacles, unchecked);
-                slowElection(loss).ifPresent(unchecked::add);
+                shortages(status.get()).forEach(obstacles::add);
             }
         }
-        return new StopVerdict(obstacles.stream().distinct().toList(), unchecked, loss.leaders());
-    }
-
-    /** A note if the loss needs an election on slow disks, for which members of earlier versions may not wait. */
-    private Optional<Finding> slowElection(MemberLoss loss) {
-        List<String> slow = matching(loss.remaining(), status -> isMostlySlow(status.getHealth()));
-        List<String> impatient =
-                matching(loss.remaining(), status -> !status.getChecks().getWaitsForSlowVoters());
-        boolean needsSlowDisk = loss.remaining().size() - slow.size() < loss.majority();
-        if (loss.keepsLeader() || !needsSlowDisk || impatient.isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(new Finding(
-                NOT_CHECKED,
-                Severity.NOTE,
-                "most fsyncs of " + and(slow) + " take longer than 0.1 s, and the earlier version on " + and(impatient)
-                        + " may elect no leader with such disks",
-                Next.change("upgrade " + and(impatient) + " first; --allow-unchecked accepts this risk")));
-    }
-
-    private static boolean isMostlySlow(Health health) {
-        return health.getSlowLogSyncs() >= MemberRules.SLOW_SYNCS_MIN
-                && 2 * health.getSlowLogSyncs() > health.getLogSyncs();
-    }
-
-    private List<String> matching(List<String> members, Predicate<GetStatusResponse> condition) {
-        return members.stream()
-                .filter(member -> response(member).filter(condition).isPresent())
-                .toList();
+        return new StopVerdict(obstacles.stream().distinct().toList(), loss.leaders());
     }
 
     /**
-     * Adds an obstacle if the ready members cannot hold a member's clients, or a note if that is unknown. Listeners do
-     * not count for a voter's clients, which may not know their addresses.
+     * The resources for which the ready members cannot hold a member's clients. Listeners do not count for a voter's
+     * clients, which may not know their addresses.
      */
-    private void checkCapacity(GetStatusResponse stopped, List<Finding> obstacles, List<Finding> unchecked) {
+    private Stream<Finding> shortages(GetStatusResponse stopped) {
         List<GetStatusResponse> others = responses.stream()
                 .filter(status ->
                         !id(status).equals(id(stopped)) && status.getNotReady().isEmpty())
                 .filter(status -> voters.contains(id(status)) || !voters.contains(id(stopped)))
                 .toList();
-        List<String> unreported = others.stream()
-                .filter(status -> status.getCapacitiesCount() == 0)
-                .map(Diagnosis::id)
-                .toList();
-        List<Finding> shortages = CapacityRules.shortages(stopped, others).toList();
-        if (unreported.isEmpty()) {
-            obstacles.addAll(shortages);
-        } else if (!shortages.isEmpty()) {
-            unchecked.add(ofEarlierVersion(unreported, "the room for watches and connections"));
-        }
-    }
-
-    /**
-     * The members whose links can affect whether {@code lost} may be stopped: only {@code partners} if the reported
-     * links prove that the leader keeps its majority, otherwise all remaining voters.
-     */
-    private List<String> dependsOn(String lost, MemberLoss atBest, List<String> partners) {
-        MemberLoss atWorst = atWorst(lost);
-        return atBest.keepsLeader() && atWorst.keepsLeader() ? partners : atBest.remaining();
-    }
-
-    private List<String> withoutChecks(List<String> members) {
-        return matching(members, status -> !status.hasChecks());
+        return CapacityRules.shortages(stopped, others);
     }
 
     /**
@@ -220,15 +155,5 @@ final class StopRules {
                         "the members disagree about who votes: a membership change is in progress",
                         Next.grove("members list")))
                 : Optional.empty();
-    }
-
-    /** The finding that members of an earlier version cannot report something. */
-    static Finding ofEarlierVersion(List<String> members, String what) {
-        return new Finding(
-                NOT_CHECKED,
-                Severity.NOTE,
-                and(members) + (members.size() == 1 ? " runs" : " run") + " an earlier version, which does not report "
-                        + what,
-                Next.change("upgrade " + and(members) + "; until then, --allow-unchecked accepts this risk"));
     }
 }

@@ -129,24 +129,29 @@ class DiagnosisTest {
     @Test
     void noteListsEachMembersVersionAndCommit() {
         respond("m1", "m2", "m3");
-        of("m2").setVersion("0.1.0").clearCommit();
+        of("m2").setVersion("0.3.0").clearCommit();
         assertThat(found()).containsExactly("note GroveMixedVersions");
         assertThat(diagnosis().findings().get(0).sentence())
-                .isEqualTo("members run different versions: m1 and m3 run 0.2.0 (commit abc); m2 runs 0.1.0");
+                .isEqualTo("members run different versions: m1 and m3 run 0.4.0 (commit abc); m2 runs 0.3.0");
 
-        of("m2").setVersion("0.2.0").setCommit("def");
+        of("m2").setVersion("0.4.0").setCommit("def");
         assertThat(found()).containsExactly("note GroveMixedVersions");
     }
 
-    /** The console gets only the member id and the leader from a member that does not support the status request. */
     @Test
-    void memberReportingOnlyItsIdAndLeaderCausesOnlyAVersionNote() {
+    void aReleaseBefore03IsADefectEvenIfAllMembersRunIt() {
         respond("m1", "m2", "m3");
-        responses.values().forEach(status -> status.getHeaderBuilder().setZxid(0));
-        of("m1").clear().setHeader(ResponseHeader.newBuilder().setMember("m1")).setLeader("m1");
+        for (String old : List.of("0.1.0-SNAPSHOT", "0.2.0-SNAPSHOT")) {
+            responses.values().forEach(status -> status.setVersion(old));
 
-        assertThat(found()).containsExactly("note GroveMixedVersions");
-        assertThat(diagnosis().findings().get(0).sentence()).contains("m1 runs an earlier version");
+            assertThat(found()).hasSize(3).containsOnly("defect GroveNotChecked");
+            assertThat(bugs()).contains("member m1 runs a release before 0.3: " + Diagnosis.UPGRADE_STEP);
+        }
+        for (String supported : List.of("0.3.0", "0.10.0", "0.20.1", "1.0.2")) {
+            responses.values().forEach(status -> status.setVersion(supported));
+
+            assertThat(found()).isEmpty();
+        }
     }
 
     private void respond(String... ids) {
@@ -159,7 +164,7 @@ class DiagnosisTest {
                     .setGroup("one")
                     .setLeader("m1")
                     .setDigest("ab")
-                    .setVersion("0.2.0")
+                    .setVersion("0.4.0")
                     .setCommit("abc");
             all.forEach(member ->
                     status.addMembers(Member.newBuilder().setId(member).setVoter(all.indexOf(member) < 3)));

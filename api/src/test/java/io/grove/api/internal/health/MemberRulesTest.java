@@ -125,12 +125,12 @@ class MemberRulesTest {
         assertThat(found()).isEmpty();
 
         watches.setEnsembleShare(0.6);
-        // A member of an earlier version reports no share.
         status.addCapacitiesBuilder()
                 .setResource("connections")
                 .setUsed(50)
                 .setLimit(100)
-                .setAdmissionLimit(50);
+                .setAdmissionLimit(50)
+                .setEnsembleShare(1);
         assertThat(found())
                 .containsExactly(
                         "GroveCapacityNearLimit: m1 would use 60% of its capacity for watches if all clients moved to"

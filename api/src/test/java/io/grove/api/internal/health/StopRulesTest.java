@@ -140,24 +140,13 @@ class StopRulesTest {
     }
 
     @Test
-    void checksThatAnEarlierVersionCannotReportNeverPass() {
-        ensemble(3, 0);
-        responses.get("m3").clearChecks();
+    void noMemberCanStopWhileOneRunsAReleaseBefore03() {
+        ensemble(5, 0);
+        responses.get("m5").setVersion("0.2.0-SNAPSHOT").clearChecks();
 
         assertThat(stoppable()).isEmpty();
-        assertThat(verdict("m1").obstacles()).isEmpty();
-        assertThat(sentences(verdict("m1").unchecked()))
-                .containsExactly("m3 runs an earlier version, which does not report links to other members");
-        assertThat(sentences(verdict("m3").unchecked()))
-                .containsExactly("m3 runs an earlier version, which does not report its links, settings and files");
-    }
-
-    @Test
-    void anEarlierVersionDoesNotMatterIfTheLeaderKeepsAMajorityWithoutIt() {
-        ensemble(5, 0);
-        responses.get("m5").clearChecks();
-
-        assertThat(stoppable()).containsExactly("m2", "m3", "m4");
+        assertThat(sentences(verdict("m2").obstacles()))
+                .containsExactly("member m5 runs a release before 0.3: " + Diagnosis.UPGRADE_STEP);
     }
 
     @Test
@@ -231,44 +220,6 @@ class StopRulesTest {
         }
 
         assertThat(stoppable()).containsExactly("m1", "m2", "m3");
-    }
-
-    @Test
-    void capacityOfAnEarlierVersionIsReportedAsUncheckedOnlyIfNeeded() {
-        ensemble(3, 0);
-        watches("m1", 400);
-        watches("m2", 500);
-        assertThat(verdict("m2").isSafe()).isTrue();
-
-        watches("m2", 501);
-        assertThat(verdict("m2").obstacles()).isEmpty();
-        assertThat(sentences(verdict("m2").unchecked()))
-                .containsExactly(
-                        "m3 runs an earlier version, which does not report the room for watches and connections");
-    }
-
-    @Test
-    void slowDisksCountOnlyWhereAnEarlierVersionHasToElectWithThem() {
-        ensemble(3, 0);
-        responses.get("m2").getHealthBuilder().setLogSyncs(100).setSlowLogSyncs(40);
-        assertThat(stoppable()).containsExactly("m1", "m2", "m3");
-
-        responses.get("m2").getHealthBuilder().setSlowLogSyncs(90);
-        assertThat(stoppable()).containsExactly("m2", "m3");
-        assertThat(sentences(verdict("m1").unchecked()))
-                .containsExactly("most fsyncs of m2 take longer than 0.1 s, and the earlier version on m2 and m3 may"
-                        + " elect no leader with such disks");
-
-        List.of("m2", "m3").forEach(id -> responses.get(id).getChecksBuilder().setWaitsForSlowVoters(true));
-        assertThat(stoppable()).containsExactly("m1", "m2", "m3");
-    }
-
-    @Test
-    void aSlowDiskThatTheElectionDoesNotNeedIsNoObstacle() {
-        ensemble(5, 0);
-        responses.get("m2").getHealthBuilder().setLogSyncs(100).setSlowLogSyncs(100);
-
-        assertThat(verdict("m1").isSafe()).isTrue();
     }
 
     private void watches(String id, long used) {

@@ -81,10 +81,7 @@ final class AuditedMember implements AutoCloseable {
         if (failure.isEmpty()) {
             return isEnabled ? "" : name + " records nothing: its setting audit.enabled is false";
         }
-        boolean isOld =
-                failure.filter(why -> why.reason() == Reason.UNIMPLEMENTED).isPresent();
-        return "the records of " + name + " are missing: "
-                + (isOld ? "its version has no audit log" : "it does not answer");
+        return "the records of " + name + " are missing: it does not answer";
     }
 
     @Override

@@ -53,9 +53,7 @@ public final class DoctorCommand extends SurveyCommand {
                     + " The member verifies its data files. Needs the duty observe.")
     private @Nullable String stopped;
 
-    @Option(
-            names = "--allow-unchecked",
-            description = "With --stop, skips the checks that members of releases before 0.3 cannot run.")
+    @Option(names = "--allow-unchecked", description = "Accepted with --stop, and has no effect.")
     private boolean allowsUnchecked;
 
     @Override
@@ -95,14 +93,13 @@ public final class DoctorCommand extends SurveyCommand {
         }
         StopVerdict verdict = check(survey, member::equals).stopVerdict(member);
         verdict.obstacles().forEach(this::print);
-        verdict.unchecked().forEach(allowsUnchecked ? this::note : this::print);
-        if (!verdict.isSafe() && !(allowsUnchecked && verdict.obstacles().isEmpty())) {
+        if (!verdict.isSafe()) {
             output().remark("grove: do not stop " + member + " now");
             return GroveCli.DEGRADED;
         }
         output().remark("grove: " + member + " can be stopped: writes continue, led by "
                 + String.join(" or ", verdict.leaders())
-                + (verdict.isSafe() ? ", and it would come back" : ", as far as this could be checked"));
+                + ", and it would come back");
         return 0;
     }
 

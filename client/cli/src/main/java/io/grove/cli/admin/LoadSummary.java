@@ -41,8 +41,7 @@ record LoadSummary(List<MemberLoad> members) {
         for (MemberLoad member : members) {
             double time = seconds(member);
             for (Share share : list.apply(member)) {
-                Rate rate = new Rate(
-                        share, share.requests() / time, Math.max(0, share.writes()) / time, share.bytes() / time);
+                Rate rate = new Rate(share, share.requests() / time, share.writes() / time, share.bytes() / time);
                 rates.merge(share.name(), rate, Rate::plus);
             }
         }

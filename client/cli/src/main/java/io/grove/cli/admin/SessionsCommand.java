@@ -101,10 +101,7 @@ public final class SessionsCommand {
             Page<SessionDescription> page;
             do {
                 page = await(admin.sessions(options));
-                // Filters here too, because members of earlier versions ignore the request's tenant filter.
-                page.items().stream()
-                        .filter(session -> tenant.isEmpty() || tenant.equals(session.tenant()))
-                        .forEach(sessions::add);
+                sessions.addAll(page.items());
                 options = options.after(page.nextPageToken());
             } while (page.hasNextPage());
             return sessions;

@@ -143,9 +143,6 @@ public final class StatusCommand extends SurveyCommand {
      * unfinished.
      */
     private static String level(MemberStatus.State state) {
-        if (state.featureLevel() == 0) {
-            return "-"; // The member's version predates feature levels.
-        }
         return state.knownFeatureLevel() > state.featureLevel()
                 ? state.featureLevel() + " of " + state.knownFeatureLevel()
                 : String.valueOf(state.featureLevel());

@@ -77,9 +77,6 @@ public final class TopCommand extends ConnectedCommand {
         print(load, "PATH", MemberLoad::paths);
         print(load, "OPERATION", MemberLoad::operations);
         members.printMissing(output(), "requests");
-        load.members().stream()
-                .filter(member -> member.all().writes() < 0)
-                .forEach(old -> output().warning(old.member() + " runs an older version; its writes count as reads"));
     }
 
     private void print(LoadSummary load, String kind, Function<MemberLoad, List<MemberLoad.Share>> list) {

@@ -184,8 +184,8 @@ public final class MemberHistory implements History, AutoCloseable {
     }
 
     private static String text(Exception failure) {
-        return failure instanceof GroveException old && old.reason() == Reason.UNIMPLEMENTED
-                ? "the member runs an earlier version, which keeps no history, or this is not its client port"
+        return failure instanceof GroveException rejected && rejected.reason() == Reason.UNIMPLEMENTED
+                ? "this is not the client port of a member that keeps a history"
                 : String.valueOf(failure.getMessage());
     }
 

@@ -1,5 +1,6 @@
 package io.grove.tools.history;
 
+import io.grove.api.internal.health.Finding;
 import io.grove.api.internal.health.SizedLimits;
 import io.grove.cli.past.Histories;
 import io.grove.cli.past.Past;
@@ -8,10 +9,8 @@ import io.grove.cli.thread.DaemonThreads;
 import io.grove.client.ClientConfig;
 import io.grove.client.GroveException;
 import io.grove.client.MemberAddress;
-import io.grove.client.MemberStatus;
 import io.grove.client.internal.EnsembleSurvey;
 import io.grove.client.internal.MemberRoutes;
-import io.grove.command.FeatureLevel;
 import io.grove.history.History;
 import io.grove.tools.history.MemberHistory.Freshness;
 import java.nio.file.Files;
@@ -21,6 +20,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -71,10 +71,9 @@ public final class ReplayedHistories implements Histories {
                     .orElse("a member does not answer");
             return List.of(why + "; nothing was purged, because all members have to take part");
         }
-        for (MemberStatus member : survey.responses()) {
-            if (member.state().knownFeatureLevel() < FeatureLevel.ACCESS) {
-                return List.of(member.id() + " runs an earlier version, which cannot purge; nothing was purged");
-            }
+        Optional<Finding> outdated = survey.diagnosis().outdatedMembers().findFirst();
+        if (outdated.isPresent()) {
+            return List.of(outdated.get().sentence() + "; nothing was purged");
         }
         long term = survey.responses().stream()
                 .mapToLong(status -> status.raft().term())

@@ -159,19 +159,6 @@ class HistoryCommandsTest {
     }
 
     @Test
-    void aPurgeDoesNotBeginWhileAMemberIsOfAnEarlierVersion() throws Exception {
-        try (FirstLevelMember old = FirstLevelMember.start(directory.resolve("old"))) {
-            Commands there = Commands.at(old.address());
-            there.ok("create", "/kept");
-
-            Outcome rejected = there.run("history", "purge", "--yes");
-
-            assertThat(rejected.exitCode()).isOne();
-            assertThat(rejected.err()).contains("m1 runs an earlier version", "nothing was purged");
-        }
-    }
-
-    @Test
     void invalidArgumentsGetOneLineError() {
         assertRejected(1, "NO_HISTORY: there is no zxid 999999: the history ends at", "show", "/", "--at=999999");
         assertRejected(1, "there is no zxid 1767000000: the history ends at", "list", "/x", "--since=1767000000");

@@ -112,7 +112,7 @@ function MemberCard({ member }) {
 }
 
 /**
- * The state size and its limit, as text. Members of earlier versions report no limit.
+ * The state size and its limit, as text. A member that does not respond has neither.
  *
  * @param {Member} member
  */
