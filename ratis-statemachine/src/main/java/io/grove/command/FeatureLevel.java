@@ -16,6 +16,9 @@ public final class FeatureLevel {
      */
     public static final int ACCESS = 2;
 
+    /** The level that every supported release knows. A leader raises a lower level to this one by itself. */
+    public static final int BASELINE = ACCESS;
+
     /** The highest level that this release supports. */
     public static final int KNOWN = ACCESS;
 

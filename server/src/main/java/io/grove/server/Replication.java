@@ -85,7 +85,7 @@ final class Replication implements AutoCloseable {
                 ticker);
         membership = new MembershipParts(
                 config, log, peers.calls(), ticker, scheduler, failed, () -> failStop.accept(MemberEnd.removed(self)));
-        core.beginAt(membership.newcomer()::initialMembersLevel);
+        core.beginAt(membership.newcomer()::commonLevel);
         readiness = new Readiness(core, log, digests, membership.newcomer(), log.recognition());
         backups = new ScheduledBackups(
                 config,
@@ -102,8 +102,7 @@ final class Replication implements AutoCloseable {
                 CoreSettings.loggedRequestBytesMax(config),
                 config.get(Settings.ZONE),
                 readiness.probe().isGood(),
-                digests.ownLoads(),
-                true);
+                digests.ownLoads());
     }
 
     MemberCore core() {

@@ -33,7 +33,6 @@ import io.grove.api.v1.WatchRequest;
 import io.grove.api.v1.WatchResponse;
 import io.grove.api.v1.WatchServiceGrpc;
 import io.grove.server.testing.Failures;
-import io.grove.server.testing.FirstLevel;
 import io.grove.server.testing.LocalIssuer;
 import io.grove.server.testing.StreamClient;
 import io.grove.server.testing.TestEnsemble;
@@ -326,23 +325,6 @@ class TokenAccessTest {
             assertThat(rejection(again, xid, issuer.sign(early))).isEqualTo(ISSUER_UNAVAILABLE);
         }
         assertThat(Failures.reason(again.failure())).contains("ISSUER_UNAVAILABLE");
-    }
-
-    @Test
-    void tokensBeginWithTheSecondFeatureLevel(@TempDir Path directory) throws Exception {
-        try (TestEnsemble old =
-                FirstLevel.start(directory, "--jwt.issuers.file=" + issuer.writeIssuersFile(directory))) {
-            StreamClient early = StreamClient.open(old.channel("m1"), 30_000);
-            assertThat(early.isOpened()).isTrue();
-            send(early, 1, token(HOUR));
-            assertThat(early.failure()).hasMessageContaining("grove upgrade finish");
-
-            FirstLevel.leave(old);
-
-            StreamClient late = StreamClient.open(old.channel("m1"), 30_000);
-            assertThat(late.isOpened()).isTrue();
-            assertThat(show(late, 1, token(HOUR)).hasAuthenticate()).isTrue();
-        }
     }
 
     @Test

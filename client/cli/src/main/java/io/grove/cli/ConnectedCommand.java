@@ -16,7 +16,6 @@ import picocli.CommandLine.Mixin;
 /** A command that talks to an ensemble. picocli sets the fields. */
 public abstract class ConnectedCommand extends BaseCommand {
     private static final Duration SURVEY_LIMIT = Duration.ofSeconds(1);
-    private static final int FIRST_NUMBERS_LEVEL = 2;
 
     @Mixin
     private final ConnectionOptions connection = new ConnectionOptions();
@@ -71,13 +70,6 @@ public abstract class ConnectedCommand extends BaseCommand {
         return EnsembleSurvey.of(
                 connection().clientConfig().withRequestTimeout(SURVEY_LIMIT),
                 connection().hasServers());
-    }
-
-    /**
-     * Whether the ensemble has feature level 2, at which a create can specify an initial version and sequence number.
-     */
-    public final boolean hasFirstNumbers() {
-        return statuses().stream().anyMatch(status -> status.state().featureLevel() >= FIRST_NUMBERS_LEVEL);
     }
 
     /** Queries the status of all members with a short timeout and, if none responds, again with the full timeout. */

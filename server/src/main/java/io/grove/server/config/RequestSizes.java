@@ -2,14 +2,11 @@ package io.grove.server.config;
 
 /** How the limits on data, requests and responses depend on each other, and on the heap. */
 public final class RequestSizes {
-    /** The largest data that members of feature level 1 can be set to accept. */
-    public static final int FIRST_DATA_BYTES_MAX = 7 << 20;
+    /** Limits on data up to this size are accepted with any heap. */
+    private static final int SMALL_DATA_BYTES_MAX = 7 << 20;
 
-    /**
-     * The largest request that members of feature level 1 can be set to accept. A larger log entry would stop such a
-     * member.
-     */
-    public static final int FIRST_REQUEST_BYTES_MAX = 15 << 20;
+    /** Limits on requests up to this size are accepted with any heap. */
+    private static final int SMALL_REQUEST_BYTES_MAX = 15 << 20;
 
     /** The highest {@code data.bytes.max}. */
     public static final int DATA_BYTES_MAX = 16 << 20;
@@ -29,12 +26,9 @@ public final class RequestSizes {
         return dataBytes + Math.min(dataBytes, MIB);
     }
 
-    /**
-     * The heap that these limits need; 0 for limits that feature level 1 already allowed, which are accepted with any
-     * heap.
-     */
+    /** The heap that these limits need; 0 for limits that are accepted with any heap. */
     public static long heapBytes(int dataBytes, int requestBytes) {
-        boolean isLarge = dataBytes > FIRST_DATA_BYTES_MAX || requestBytes > FIRST_REQUEST_BYTES_MAX;
+        boolean isLarge = dataBytes > SMALL_DATA_BYTES_MAX || requestBytes > SMALL_REQUEST_BYTES_MAX;
         return isLarge ? (long) REQUESTS_PER_HEAP * requestBytes : 0;
     }
 

@@ -6,7 +6,6 @@ import io.grove.access.Access;
 import io.grove.access.AccessTable;
 import io.grove.access.PathMode;
 import io.grove.api.internal.undelete.UndeleteRules;
-import io.grove.command.FeatureLevel;
 import io.grove.machine.MachineState;
 import io.grove.server.history.KeptState;
 import io.grove.server.pipeline.RequestPipeline;
@@ -44,7 +43,6 @@ final class Undeletion {
         BEGAN_EARLIER,
         HIDDEN_HASHES,
         FORBIDS_CHILDREN,
-        SEQUENTIAL,
         NUMBERS,
         EMPTY_CONTAINER
     }
@@ -56,7 +54,6 @@ final class Undeletion {
     private final KeptState kept;
     private final Access access;
     private final long unseenZxid;
-    private final boolean continuesNumbers;
     private final Deque<Creation> childrenFirst = new ArrayDeque<>();
     private long bytesLeft;
     private int ephemerals;
@@ -73,7 +70,6 @@ final class Undeletion {
         this.access = access;
         this.unseenZxid = unseenZxid;
         bytesLeft = Math.min(BYTES_MAX, requestBytesMax);
-        continuesNumbers = kept.now().featureLevel() >= FeatureLevel.ACCESS;
     }
 
     /** Returns the page's response, for a deletion whose first step produced the state {@code begun}. */
@@ -97,7 +93,6 @@ final class Undeletion {
             json.add("operations", operations);
             json.addProperty("ephemerals", ephemerals);
             json.addProperty("emptyContainers", childrenFirst.size() - operations.size());
-            json.addProperty("continuesNumbers", continuesNumbers);
         } else {
             json.addProperty("obstacle", obstacle.name().toLowerCase(Locale.ROOT));
         }
@@ -116,10 +111,8 @@ final class Undeletion {
             if (count > 0
                     || !UndeleteRules.needsChild(creation.kind() == NodeKind.CONTAINER, creation.nextSequence())) {
                 children.merge(creation.path().parent(), 1L, Long::sum);
-                if (continuesNumbers) {
-                    long first = UndeleteRules.firstSequence(creation.nextSequence(), count);
-                    creation.request().addProperty("firstSequence", Long.toString(first));
-                }
+                long first = UndeleteRules.firstSequence(creation.nextSequence(), count);
+                creation.request().addProperty("firstSequence", Long.toString(first));
                 parentsFirst.push(operation(creation.request()));
             }
         }
@@ -192,9 +185,6 @@ final class Undeletion {
     }
 
     private @Nullable Obstacle addChild(Znode parent, ZnodePath path, Znode child) {
-        if (!continuesNumbers && SEQUENTIAL.matcher(path.name()).find()) {
-            return Obstacle.SEQUENTIAL;
-        }
         if (child.kind() == NodeKind.EPHEMERAL) {
             ephemerals++;
             return null;
@@ -221,10 +211,8 @@ final class Undeletion {
             return Obstacle.NUMBERS;
         }
         JsonObject create = create(path, znode);
-        if (continuesNumbers) {
-            create.addProperty("firstVersion", Long.toString(version));
-            create.addProperty("firstSequence", Long.toString(last.createCount()));
-        }
+        create.addProperty("firstVersion", Long.toString(version));
+        create.addProperty("firstSequence", Long.toString(last.createCount()));
         childrenFirst.push(new Creation(path, znode.kind(), last.createCount(), create));
         bytesLeft -= operation(create).toString().getBytes(StandardCharsets.UTF_8).length + 1;
         return bytesLeft < 0 ? Obstacle.TOO_LARGE : null;

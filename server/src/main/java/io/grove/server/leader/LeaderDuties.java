@@ -29,7 +29,7 @@ public final class LeaderDuties {
     private final SoftQuotas softQuotas;
     private final RestartGrace restartGrace;
     private final EnsembleProposer proposer;
-    private volatile IntSupplier initialMembersLevel = () -> FeatureLevel.FIRST;
+    private volatile IntSupplier commonLevel = () -> FeatureLevel.FIRST;
 
     /**
      * The duties of a member that does not lead yet.
@@ -76,19 +76,17 @@ public final class LeaderDuties {
         return softQuotas;
     }
 
-    /**
-     * Sets the source of the feature level that all initial members support, if this process bootstrapped the ensemble.
-     */
+    /** Sets the source of the feature level that all members are known to support. */
     public void beginAt(IntSupplier level) {
-        initialMembersLevel = level;
+        commonLevel = level;
     }
 
     /**
-     * Proposes the feature level that all initial members support. A new ensemble has no version to roll back to, so no
-     * administrator has to raise the level.
+     * Proposes the feature level that all members are known to support. No administrator has to raise it: a new
+     * ensemble has no version to roll back to, and every supported release knows the baseline.
      */
     private void raiseLevel(MachineState state) {
-        int level = initialMembersLevel.getAsInt();
+        int level = commonLevel.getAsInt();
         if (level > state.featureLevel()) {
             proposer.propose(new Command.RaiseFeatureLevel(level));
         }

@@ -119,11 +119,11 @@ final class FirstStart {
         return new Step.Begin(directories);
     }
 
-    /** The highest feature level that all initial members support; the first level if one of them has not responded. */
+    /** The highest feature level that all initial members support; the baseline if one of them has not responded. */
     static int commonLevel(int own, List<Response> responses) {
         return responses.stream()
                 .map(Response::description)
-                .mapToInt(other -> other == null ? FeatureLevel.FIRST : other.knownFeatureLevel())
+                .mapToInt(other -> other == null ? FeatureLevel.BASELINE : other.knownFeatureLevel())
                 .reduce(own, Math::min);
     }
 

@@ -79,7 +79,7 @@ public final class Newcomer implements AutoCloseable {
     private String tlsFailure = "";
 
     private long begunNanos;
-    private volatile int initialMembersLevel = FeatureLevel.FIRST;
+    private volatile int commonLevel = FeatureLevel.BASELINE;
 
     /**
      * The settings that apply to an empty directory.
@@ -132,7 +132,7 @@ public final class Newcomer implements AutoCloseable {
                     .toList();
         }
         if (noted().isEmpty() && rules.named().isEmpty() && listed.isEmpty() && !listensFirst()) {
-            initialMembersLevel = rules.entry() == Entry.BEGIN ? log.knownFeatureLevel() : FeatureLevel.FIRST;
+            commonLevel = rules.entry() == Entry.BEGIN ? log.knownFeatureLevel() : FeatureLevel.BASELINE;
             log.start();
             return;
         }
@@ -287,16 +287,16 @@ public final class Newcomer implements AutoCloseable {
                             + " that needs bootstrap=true, and 1, 3 or 5 members");
         }
         LOG.info("event=ensemble_bootstrap member={}: creating a new ensemble", self.id());
-        initialMembersLevel = FirstStart.commonLevel(log.knownFeatureLevel(), responses);
+        commonLevel = FirstStart.commonLevel(log.knownFeatureLevel(), responses);
         log.begin(begin.directories());
     }
 
     /**
-     * The feature level that all initial members support, if this process bootstrapped the ensemble; otherwise the
-     * first level.
+     * The feature level that all members are known to support: that of the initial members if this process bootstrapped
+     * the ensemble, and otherwise the baseline.
      */
-    public int initialMembersLevel() {
-        return initialMembersLevel;
+    public int commonLevel() {
+        return commonLevel;
     }
 
     private void join(Step.Join join) throws StartRejectedException {

@@ -3,7 +3,6 @@ package io.grove.server.pipeline;
 import io.grove.access.AccessEdit;
 import io.grove.access.AccessTable;
 import io.grove.access.EditRejectedException;
-import io.grove.command.FeatureLevel;
 import io.grove.machine.MachineState;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
@@ -122,7 +121,7 @@ public final class Credentials {
             return ports.authenticator()
                     .tokens()
                     .verify(owner, new String(credential, StandardCharsets.UTF_8).strip())
-                    .thenCompose(verdict -> ofToken(owner, verdict));
+                    .thenApply(Credentials::ofToken);
         }
         ShownSecret secret = scheme.equals(Identity.DIGEST) ? ShownSecret.in(credential) : null;
         if (secret != null) {
@@ -132,11 +131,6 @@ public final class Credentials {
         Optional<Caller> found = ports.authenticator().authenticate(scheme, credential);
         return CompletableFuture.completedFuture(
                 found.map(Proof::of).orElseGet(() -> Proof.failed("the credential is not accepted")));
-    }
-
-    /** Identities that an endpoint has verified by SASL. */
-    public CompletableFuture<Proof> identified(Caller proven) {
-        return atAccessLevel(Owner.of(proven, Owner.ANY_CONNECTION), "SASL", Proof.of(proven));
     }
 
     private static Proof ofSecret(ShownSecret secret, MachineState root) {
@@ -150,7 +144,7 @@ public final class Credentials {
                         : "there is no user " + secret.user() + " with this secret");
     }
 
-    private CompletableFuture<Proof> ofToken(Owner owner, TokenVerdict verdict) {
+    private static Proof ofToken(TokenVerdict verdict) {
         Rejection rejection = switch (verdict.outcome()) {
             case ACCEPTED -> null;
             case INVALID, NOT_YET -> Rejection.of(RejectionReason.AUTH_FAILED, verdict.reason());
@@ -160,26 +154,9 @@ public final class Credentials {
             case BUSY -> Rejection.overloaded(Overload.TOKENS, verdict.reason(), RETRY_AFTER_MS);
         };
         return rejection == null
-                ? atAccessLevel(owner, "a token", new Proof(verdict.proven(), verdict.expiresAtMs(), null, false))
-                : CompletableFuture.completedFuture(new Proof(
-                        Caller.ANONYMOUS, Proof.NEVER, rejection, verdict.outcome() == TokenVerdict.Outcome.NOT_YET));
-    }
-
-    /**
-     * Rejects the proof below the ACCESS feature level: members of earlier versions must not find the new identity
-     * kinds in the log.
-     */
-    private CompletableFuture<Proof> atAccessLevel(Owner owner, String what, Proof proof) {
-        Predicate<MachineState> isReached = root -> root.featureLevel() >= FeatureLevel.ACCESS;
-        return whenCertain(
-                owner,
-                isReached,
-                root -> isReached.test(root)
-                        ? proof
-                        : Proof.rejected(Rejection.belowLevel(
-                                root.zxid(),
-                                RejectionReason.AUTH_FAILED,
-                                FeatureLevel.notReached(what, FeatureLevel.ACCESS))));
+                ? new Proof(verdict.proven(), verdict.expiresAtMs(), null, false)
+                : new Proof(
+                        Caller.ANONYMOUS, Proof.NEVER, rejection, verdict.outcome() == TokenVerdict.Outcome.NOT_YET);
     }
 
     /**
@@ -246,7 +223,8 @@ public final class Credentials {
      * Rejects a change after which this member would reject the administrator who makes it. The state machine finds all
      * other lockouts, but does not know the settings of members.
      */
-    @Nullable Rejection rejectionOfLockout(Caller caller, List<AccessEdit> edits) {
+    @Nullable
+    Rejection rejectionOfLockout(Caller caller, List<AccessEdit> edits) {
         MachineState root = state.current();
         if (!isRequired
                 || !isUnauthenticated(caller, AccessTable.EMPTY)

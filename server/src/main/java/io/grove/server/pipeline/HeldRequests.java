@@ -51,7 +51,8 @@ final class HeldRequests {
      * The attached stream's request handler; null while requests are held, so that no lock-free read overtakes them.
      * Needs no lock.
      */
-    @Nullable StreamRequests open() {
+    @Nullable
+    StreamRequests open() {
         return open;
     }
 
@@ -119,7 +120,7 @@ final class HeldRequests {
 
     private CompletableFuture<Proof> examine(SessionConnection from, Request request) {
         if (request instanceof Request.Identified identified) {
-            return credentials.identified(identified.proven());
+            return CompletableFuture.completedFuture(Proof.of(identified.proven()));
         }
         Request.Authenticate shown = (Request.Authenticate) request;
         if (shown.scheme().equals(Identity.JWT) && !from.kind().renewsTokens()) {

@@ -6,7 +6,6 @@ import io.grove.command.Feature;
 import io.grove.command.FeatureLevel;
 import io.grove.machine.Dispatch;
 import io.grove.server.config.GroveConfig;
-import io.grove.server.config.RequestSizes;
 import io.grove.server.config.Settings;
 import io.grove.server.request.ClientKind;
 import io.grove.server.request.Credential;
@@ -157,24 +156,11 @@ final class RequestRules {
         if (bytes > othersMax && bytes <= requestBytesMax) {
             return Reply.Rejection.tooLarge("under another member's request.bytes.max, " + what, bytes, othersMax);
         }
-        return checkBytes(what, bytes, requestBytesMax, RequestSizes.FIRST_REQUEST_BYTES_MAX);
+        return checkBytes(what, bytes, requestBytesMax);
     }
 
-    /**
-     * While members of the first feature level may be running, requests are also limited to the largest size that their
-     * settings can allow.
-     */
-    private Reply.@Nullable Rejection checkBytes(String what, long bytes, int bytesMax, int firstBytesMax) {
-        if (bytes > bytesMax) {
-            return Reply.Rejection.tooLarge(what, bytes, bytesMax);
-        }
-        return bytes > firstBytesMax && others.featureLevel() < FeatureLevel.ACCESS
-                ? Reply.Rejection.of(
-                        RejectionReason.TOO_LARGE,
-                        FeatureLevel.notReached(
-                                what + " of " + bytes + " bytes, more than " + firstBytesMax + ",",
-                                FeatureLevel.ACCESS))
-                : null;
+    private static Reply.@Nullable Rejection checkBytes(String what, long bytes, int bytesMax) {
+        return bytes > bytesMax ? Reply.Rejection.tooLarge(what, bytes, bytesMax) : null;
     }
 
     /** Checks whether the ACL can be stored; the state machine decides whether the caller may set it. */
@@ -182,10 +168,6 @@ final class RequestRules {
         if (acl.entries().size() > AclSchemes.ENTRIES_MAX) {
             return invalidAcl(
                     "the ACL has " + acl.entries().size() + " entries; the limit is " + AclSchemes.ENTRIES_MAX);
-        }
-        if (acl.entries().size() > AclSchemes.FIRST_ENTRIES_MAX && others.featureLevel() < FeatureLevel.ACCESS) {
-            return invalidAcl(FeatureLevel.notReached(
-                    "an ACL of more than " + AclSchemes.FIRST_ENTRIES_MAX + " entries", FeatureLevel.ACCESS));
         }
         for (AclEntry entry : acl.entries()) {
             String scheme = entry.identity().scheme();
@@ -220,9 +202,7 @@ final class RequestRules {
     }
 
     private Reply.@Nullable Rejection checkPathAndData(String path, byte @Nullable [] data) {
-        Reply.Rejection rejection = data == null
-                ? null
-                : checkBytes("the data", data.length, dataBytesMax, RequestSizes.FIRST_DATA_BYTES_MAX);
+        Reply.Rejection rejection = data == null ? null : checkBytes("the data", data.length, dataBytesMax);
         return rejection == null ? checkPath(path) : rejection;
     }
 

@@ -189,8 +189,7 @@ final class UnaryCalls {
     }
 
     CompletableFuture<ServerResponse> killSession(SessionId sessionId, UnaryClient client, long timeoutMs) {
-        // Members of earlier versions cannot read a negative session id in the log. Only sessions migrated from
-        // ZooKeeper have one.
+        // Only sessions that were migrated from ZooKeeper have a negative id.
         if (sessionId.value() < 0 && !state.current().move().isFinished()) {
             String why = "session_id is negative; only moved sessions have such ids";
             return steps.completedWith(heartbeats.contact().ifCurrent(Reply.Rejection.badArguments(why)));

@@ -15,7 +15,9 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.AppenderBase;
 import io.grove.api.v1.ListAuditRecordsResponse;
+import io.grove.command.FeatureLevel;
 import io.grove.ratis.directory.SnapshotFiles;
+import io.grove.server.GroveServer;
 import io.grove.server.testing.FirstLevel;
 import io.grove.server.testing.TestEnsemble;
 import io.grpc.health.v1.HealthCheckRequest;
@@ -108,25 +110,22 @@ class PolicyLifecycleTest {
     }
 
     @Test
-    void thePolicyWaitsUntilTheUpgradeIsFinished() throws Exception {
-        try (TestEnsemble member = FirstLevel.start(directory)) {
-            Visitor anyone = new Visitor(member, "");
-            String create = "{'path':'/a','acl':{'entries':[{'identity':{'scheme':'user','id':'ann'},"
-                    + "'permissions':['PERMISSION_READ']}]}}";
+    void dataOfFeatureLevelOneIsRaisedBeforeTheFirstWrite() throws Exception {
+        try (TestEnsemble member = TestEnsemble.of(directory, 1)) {
+            try (GroveServer old = FirstLevel.start(member)) {
+                assertThat(old.isReady()).isTrue();
+                assertThat(member.status("m1").getFeatureLevel()).isEqualTo(FeatureLevel.FIRST);
+            }
+            member.startMember("m1");
+            member.awaitReady();
 
-            assertThat(anyone.call("ChangeAccess", "{'edits':[{'addUser':'ann'}]}"))
-                    .startsWith("UPGRADE_NOT_FINISHED")
-                    .contains("grove upgrade finish");
-            assertThat(anyone.call("Create", create)).startsWith("INVALID_ACL");
-            assertThat(anyone.ok("GetAccess", "{}")).isEqualTo("{'tokenIssuers':{}}");
-            assertThat(new Visitor(member, "ann:" + secret("ann")).call("WhoAmI", "{}"))
-                    .startsWith("AUTH_FAILED");
+            new Visitor(member, "")
+                    .ok(
+                            "Create",
+                            "{'path':'/a','acl':{'entries':[{'identity':{'scheme':'user','id':'ann'},"
+                                    + "'permissions':['PERMISSION_READ']}]}}");
 
-            await().atMost(TestEnsemble.LONG)
-                    .until(() -> anyone.ok("FinishUpgrade", "{}").contains("'finished':true"));
-
-            anyone.ok("Create", create);
-            anyone.addUser("ann").ok("Get", "{'path':'/a'}");
+            assertThat(member.status("m1").getFeatureLevel()).isEqualTo(FeatureLevel.ACCESS);
         }
     }
 

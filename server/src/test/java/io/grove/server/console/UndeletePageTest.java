@@ -1,19 +1,14 @@
 package io.grove.server.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.grove.api.internal.net.FreePorts;
-import io.grove.command.FeatureLevel;
-import io.grove.server.GroveServer;
-import io.grove.server.config.ConfigLoader;
 import io.grove.server.testing.Browser;
 import io.grove.server.testing.TestEnsemble;
 import io.grove.tree.FirstNumbers;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -157,30 +152,6 @@ class UndeletePageTest {
         create("/highest", "'firstVersion':'" + FirstNumbers.MAX + "'");
         root.call("TreeService/Set", "{'path':'/highest'}");
         assertThat(obstacle("/highest")).isEqualTo("numbers");
-    }
-
-    @Test
-    void atTheFirstLevelNumbersRestartAndSequentialChildrenHaveNoPlan(@TempDir Path own) throws Exception {
-        int port = FreePorts.next();
-        try (TestEnsemble layout = TestEnsemble.of(own, 1, "--console.port=" + port);
-                GroveServer server = new GroveServer(
-                        ConfigLoader.load(layout.flags("m1")).config(), end -> {}, FeatureLevel.FIRST)) {
-            server.start();
-            await().atMost(Duration.ofMinutes(1)).until(server::isReady);
-            Browser old = new Browser(port);
-            old.load();
-            old.call("TreeService/Create", "{\"path\":\"/old/a\",\"createParents\":\"CREATE_PARENTS_PERSISTENT\"}");
-            old.call("TreeService/DeleteTree", "{\"path\":\"/old\"}");
-            JsonObject plan = JsonParser.parseString(
-                            old.get("api/undelete?path=/old").body())
-                    .getAsJsonObject();
-            assertThat(plan.get("continuesNumbers").getAsBoolean()).isFalse();
-
-            old.call("TreeService/Commit", "{\"operations\":" + plan.get("operations") + "}");
-            old.call("TreeService/Create", "{\"path\":\"/old/a/0000000007\"}");
-            old.call("TreeService/DeleteTree", "{\"path\":\"/old\"}");
-            assertThat(old.get("api/undelete?path=/old").body()).contains("\"obstacle\":\"sequential\"");
-        }
     }
 
     @Test

@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RequestRulesTest {
@@ -74,42 +73,25 @@ class RequestRulesTest {
     }
 
     @Test
-    void writesThatFeatureLevelOneCannotStoreNeedLevelTwo() {
+    void aWriteAboveTheFeatureLevelIsRejected() {
         AtomicInteger level = new AtomicInteger(FeatureLevel.FIRST);
-        RequestRules large = new RequestRules(
-                new TestConfig()
-                        .with(Settings.DATA_BYTES_MAX, 16 << 20)
-                        .with(Settings.REQUEST_BYTES_MAX, 17 << 20)
-                        .build(),
-                Set.of(),
-                new OtherMembers(level::get));
-        Command.SetData seven = new Command.SetData(new ZnodePath("/a"), new byte[7 << 20], Expected.ANY);
-        List<Request> later = Stream.of(
-                        new Command.SetData(new ZnodePath("/a"), new byte[(7 << 20) + 1], Expected.ANY),
-                        new Command.Multi(List.of(
-                                seven,
-                                seven,
-                                new Command.SetData(new ZnodePath("/a"), new byte[1 << 20], Expected.ANY))),
-                        new Command.Create(
-                                "/a",
-                                null,
-                                CreateMode.PERSISTENT,
-                                SessionId.NONE,
-                                0,
-                                Acl.OPEN,
-                                Command.IfExists.FAIL,
-                                Command.CreateParents.NO,
-                                new FirstNumbers(0, 1)),
-                        create("/a", CreateMode.PERSISTENT, acl(AclSchemes.FIRST_ENTRIES_MAX + 1)))
-                .<Request>map(command -> new Request.Write(command, null))
-                .toList();
+        RequestRules gated = new RequestRules(new TestConfig().build(), Set.of(), new OtherMembers(level::get));
+        Request write = new Request.Write(
+                new Command.Create(
+                        "/a",
+                        null,
+                        CreateMode.PERSISTENT,
+                        SessionId.NONE,
+                        0,
+                        Acl.OPEN,
+                        Command.IfExists.FAIL,
+                        Command.CreateParents.NO,
+                        new FirstNumbers(0, 1)),
+                null);
 
-        assertThat(large.check(new Request.Write(seven, null))).isNull();
-        assertThat(later)
-                .allSatisfy(
-                        request -> assertThat(large.check(request).message()).contains("needs feature level 2"));
+        assertThat(gated.check(write).message()).contains("needs feature level 2");
         level.set(FeatureLevel.ACCESS);
-        assertThat(later).allSatisfy(request -> assertThat(large.check(request)).isNull());
+        assertThat(gated.check(write)).isNull();
     }
 
     @Test

@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grove.access.AccessEdit;
 import io.grove.command.Command;
 import io.grove.command.FeatureLevel;
-import io.grove.server.pipeline.Proof;
 import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply;
 import io.grove.server.request.ServerResponse;
 import io.grove.tree.Caller;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -40,24 +38,5 @@ class NewEnsembleTest {
                 .extracting(reply -> ((Reply.Rejection) reply).reason())
                 .contains(RejectionReason.NO_LEADER)
                 .doesNotContain(RejectionReason.UPGRADE_NOT_FINISHED);
-    }
-
-    /** An early login must get a retryable error, because AUTH_FAILED would close the client permanently. */
-    @Test
-    void anEarlyLoginIsRetried() {
-        List<CompletableFuture<Proof>> proofs = new ArrayList<>();
-        for (long seed = 0; seed < 20; seed++) {
-            SimEnsemble ensemble = new SimEnsemble(seed);
-            for (SimNode node : ensemble.nodes()) {
-                node.core().beginAt(() -> FeatureLevel.ACCESS);
-                proofs.add(node.core().credentials().identified(Caller.ANONYMOUS));
-            }
-            ensemble.time.advance(1_000);
-        }
-
-        assertThat(proofs).allMatch(CompletableFuture::isDone);
-        assertThat(proofs.stream().map(proof -> proof.join().rejection()).filter(Objects::nonNull))
-                .extracting(Reply.Rejection::reason)
-                .containsOnly(RejectionReason.NO_LEADER);
     }
 }

@@ -8,7 +8,6 @@ import io.grove.cli.subtree.Exposure;
 import io.grove.cli.subtree.Recovery;
 import io.grove.cli.subtree.Subtree;
 import io.grove.cli.subtree.Undelete;
-import io.grove.cli.subtree.Writing;
 import io.grove.cli.znode.ChangeText;
 import io.grove.cli.znode.WritingOptions;
 import io.grove.client.AccessPolicy;
@@ -102,11 +101,10 @@ final class RestoreCommand extends HistoryReaderCommand {
                 }
                 output().warning("--yes is not enough: " + advice);
             }
-            Writing how = writing.ofZnodes(client, isInParts, this);
             if (isConfirmed) {
-                plan.run(how);
+                plan.run(writing.ofZnodes(client, isInParts, output()));
             }
-            report(plan, recovery, how.hasFirstNumbers());
+            report(plan, recovery);
             return 0;
         } finally {
             source().giveBack(client);
@@ -142,12 +140,10 @@ final class RestoreCommand extends HistoryReaderCommand {
             }
             return policy;
         } catch (GroveException rejected) {
-            if (rejected.reason() == Reason.NO_AUTH) {
-                output().warning(
-                                "reading the policy needs the observe duty, so " + top + " is treated as an open path");
-            } else if (rejected.reason() != Reason.UNIMPLEMENTED) {
+            if (rejected.reason() != Reason.NO_AUTH) {
                 throw rejected;
             }
+            output().warning("reading the policy needs the observe duty, so " + top + " is treated as an open path");
             return new AccessPolicy(0, Map.of(), Map.of(), Map.of(), Map.of());
         }
     }
@@ -177,10 +173,10 @@ final class RestoreCommand extends HistoryReaderCommand {
         return top;
     }
 
-    private void report(Undelete plan, Recovery recovery, boolean hasFirstNumbers) {
+    private void report(Undelete plan, Recovery recovery) {
         ChangeText.print(plan.changes(), output());
         plan.advance().ifPresent(output()::remark);
-        plan.losses(hasFirstNumbers).forEach(output()::incomplete);
+        plan.losses().forEach(output()::incomplete);
         if (isFromFiles() && !plan.changes().isEmpty()) {
             output().incomplete("versions and sequence numbers that were used after zxid " + recovery.endZxid()
                     + " are unknown, and may repeat");

@@ -24,8 +24,7 @@ import java.util.regex.Pattern;
 
 /**
  * Advances the counters that number a parent's sequential children. A counter is the number of children ever created,
- * and can be set only by a create at feature level 2. Otherwise a number is skipped by creating and deleting a child in
- * one commit.
+ * and can be set only by its create. Otherwise a number is skipped by creating and deleting a child in one commit.
  *
  * @param skips for each parent, how many numbers it skips
  */

@@ -260,16 +260,8 @@ public final class Undelete {
     }
 
     /** Describes what is not restored, or remains different. */
-    public List<String> losses(boolean hasFirstNumbers) {
+    public List<String> losses() {
         List<String> sentences = new ArrayList<>(losses.sentences());
-        List<String> versioned = operations.stream()
-                .filter(operation -> operation instanceof Operation.Create create
-                        && create.options().firstVersion() > 0)
-                .map(Operation::path)
-                .toList();
-        if (!hasFirstNumbers && !versioned.isEmpty()) {
-            sentences.add("versions restart until 'grove upgrade finish': " + Losses.first(versioned));
-        }
         sentences.addAll(recovery.unknown());
         return sentences;
     }

@@ -27,15 +27,15 @@ import java.util.stream.Stream;
  *
  * @param progress receives remarks during a long step
  * @param incomplete receives what the result lacks
- * @param hasFirstNumbers whether the feature level lets a new znode begin with a version and a sequence number. If so,
- *     new parents need not skip numbers
+ * @param setsFirstNumbers whether new znodes begin with a version and a sequence number. If so, new parents need not
+ *     skip numbers
  */
 public record Writing(
         BlockingGrove grove,
         Limits limits,
         Consumer<String> progress,
         Consumer<String> incomplete,
-        boolean hasFirstNumbers) {
+        boolean setsFirstNumbers) {
     /** Up to this many sequence numbers are skipped within the main commit; more need separate commits. */
     private static final long SKIPS_IN_THE_COMMIT_MAX = 1_000;
 
@@ -64,7 +64,7 @@ public record Writing(
             throws InterruptedException {
         Caller caller = new Caller(grove.whoAmI());
         List<Operation> named = withAncestors(given, caller, top.isPresent());
-        List<Operation> operations = Counters.withFirstNumbers(named, wanted, hasFirstNumbers);
+        List<Operation> operations = Counters.withFirstNumbers(named, wanted, setsFirstNumbers);
         Counters needed = Counters.toReach(wanted, operations, grove);
         // A copy (top is present) needs no permission check: it creates all of its parents, with ACLs that allow
         // skipping sequence numbers.

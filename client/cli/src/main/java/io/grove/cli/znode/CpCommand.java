@@ -126,7 +126,7 @@ public final class CpCommand extends ClientCommand {
 
     private List<String> betweenZnodes(GroveClient client) throws InterruptedException {
         TreeCopy source = new TreeCopy(source(client), client.blocking());
-        write(source.at(to, parents()), writing.ofZnodes(client, isInParts, this));
+        write(source.at(to, parents()), writing.ofZnodes(client, isInParts, output()));
         return source.lossesAt(to);
     }
 

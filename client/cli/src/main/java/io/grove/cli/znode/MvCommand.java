@@ -43,7 +43,7 @@ public final class MvCommand extends ClientCommand {
         Move move;
         try {
             move = Move.run(
-                    writing.ofZnodes(client, false, this),
+                    writing.ofZnodes(client, false, output()),
                     from,
                     to,
                     withParents ? CreateParents.PERSISTENT : CreateParents.NO);

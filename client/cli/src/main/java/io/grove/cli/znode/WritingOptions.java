@@ -1,6 +1,5 @@
 package io.grove.cli.znode;
 
-import io.grove.cli.ConnectedCommand;
 import io.grove.cli.Output;
 import io.grove.cli.subtree.Writing;
 import io.grove.client.GroveClient;
@@ -22,8 +21,8 @@ public class WritingOptions {
         return writing(client, new Writing.Limits(isInParts, skipsMax, true), output, false);
     }
 
-    private static Writing writing(GroveClient client, Writing.Limits limits, Output output, boolean hasFirstNumbers) {
-        return new Writing(client.blocking(), limits, output::remark, output::incomplete, hasFirstNumbers);
+    private static Writing writing(GroveClient client, Writing.Limits limits, Output output, boolean setsFirstNumbers) {
+        return new Writing(client.blocking(), limits, output::remark, output::incomplete, setsFirstNumbers);
     }
 
     /** The options of commands whose source may be znodes, whose sequence counters are known. */
@@ -34,12 +33,8 @@ public class WritingOptions {
                         + " lose its order or get stuck.")
         private boolean mayRestart;
 
-        public Writing ofZnodes(GroveClient client, boolean isInParts, ConnectedCommand command) {
-            return writing(
-                    client,
-                    new Writing.Limits(isInParts, super.skipsMax, mayRestart),
-                    command.output(),
-                    command.hasFirstNumbers());
+        public Writing ofZnodes(GroveClient client, boolean isInParts, Output output) {
+            return writing(client, new Writing.Limits(isInParts, super.skipsMax, mayRestart), output, true);
         }
     }
 }

@@ -55,18 +55,12 @@ final class SaslExchange {
     void take(int xid, InputArchive in, PasswordGuard.Origin origin, Consumer<Caller> proven) throws IOException {
         byte[] token = Objects.requireNonNullElseGet(
                 Records.read(in, new GetSASLRequest()).getToken(), () -> new byte[0]);
-        boolean isFirst = negotiation == null;
-        Negotiation current = isFirst ? endpoint.sasl().negotiate() : negotiation;
+        Negotiation current = negotiation == null ? endpoint.sasl().negotiate() : negotiation;
         negotiation = current;
         if (current == null) {
             reject(xid, origin, failure("it requests SASL, but this member has no sasl.jaas.file"));
         } else if (token.length > Negotiation.TOKEN_BYTES_MAX) {
             reject(xid, origin, failure("its SASL token has more than " + Negotiation.TOKEN_BYTES_MAX + " bytes"));
-        } else if (isFirst) {
-            // Checks at the first token that the feature level allows SASL, because the Java client does not notice a
-            // rejection after the last Kerberos token.
-            Consumer<Proof> evaluate = allowed -> evaluate(xid, current, token, origin, proven);
-            whenAccepted(credentials.identified(origin.caller()), xid, origin, evaluate);
         } else {
             evaluate(xid, current, token, origin, proven);
         }

@@ -46,6 +46,7 @@ import io.grove.api.v1.SessionServiceGrpc;
 import io.grove.api.v1.SetRequest;
 import io.grove.api.v1.TreeServiceGrpc;
 import io.grove.api.v1.WatchMode;
+import io.grove.server.GroveServer;
 import io.grove.server.ServerStartException;
 import io.grove.server.testing.FirstLevel;
 import io.grove.server.testing.LocalIssuer;
@@ -305,7 +306,9 @@ class EveryErrorTest {
     }
 
     private static ErrorReason atTheFirstLevel() throws Exception {
-        try (TestEnsemble old = FirstLevel.start(isolatedDirectory.resolve("first"))) {
+        try (TestEnsemble old = TestEnsemble.of(isolatedDirectory.resolve("first"), 1);
+                GroveServer server = FirstLevel.start(old)) {
+            assertThat(server.isReady()).isTrue();
             return rejection(() -> {
                 var unused = AccessServiceGrpc.newBlockingStub(old.channel("m1"))
                         .changeAccess(ChangeAccessRequest.newBuilder()

@@ -10,7 +10,6 @@ import io.grove.api.v1.AddSecret;
 import io.grove.differential.WireConnection;
 import io.grove.server.endpoint.zookeeper.SecuredClients.Client;
 import io.grove.server.sasl.Negotiation;
-import io.grove.server.testing.FirstLevel;
 import io.grove.server.testing.TestEnsemble;
 import io.grove.server.time.SystemTicker;
 import java.io.IOException;
@@ -124,21 +123,6 @@ final class ZooKeeperIdentityTest {
                 }
             }
             assertThat(ticker.nanos() - began).isGreaterThan(950_000_000L);
-        }
-    }
-
-    @Test
-    void saslBeginsWithTheSecondFeatureLevel(@TempDir Path directory) throws Exception {
-        String jaas = "--sasl.jaas.file=" + member.ensemble().directory("m1").resolveSibling("jaas.conf");
-        try (TestEnsemble old = FirstLevel.start(directory, jaas);
-                WireConnection early = WireConnection.open(old.zookeeperPort("m1"), 30_000)) {
-            assertThat(code(send(early, new byte[0]))).isEqualTo(Code.AUTHFAILED);
-
-            FirstLevel.leave(old);
-
-            try (WireConnection late = WireConnection.open(old.zookeeperPort("m1"), 30_000)) {
-                assertThat(digest(late, "solr", "secret of solr", null)).isEqualTo(Code.OK);
-            }
         }
     }
 

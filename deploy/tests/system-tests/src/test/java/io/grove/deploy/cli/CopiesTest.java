@@ -119,35 +119,6 @@ class CopiesTest {
     }
 
     @Test
-    void beforeLevelTwoNumbersAreSkippedWithinALimit() throws Exception {
-        try (FirstLevelMember member = FirstLevelMember.start(directory);
-                GroveClient old = Grove.connect(ClientConfig.of(member.address()))) {
-            Commands commands = Commands.at(member.address());
-            commands.ok("create", "/busy");
-            commands.ok("set", "/busy", "1");
-            for (int i = 0; i < 20; i++) {
-                old.blocking()
-                        .delete(old.blocking()
-                                .create("/busy/job-", null, CreateOptions.persistentSequential())
-                                .path());
-            }
-            assertThatThrownBy(() -> old.blocking()
-                            .create("/new", null, CreateOptions.persistent().continuing(1, 0)))
-                    .hasMessageContaining("needs feature level 2");
-
-            Outcome rejected = commands.run("mv", "/busy", "/busy2", "--skip-max=19");
-            assertThat(rejected.exitCode()).isEqualTo(1);
-            assertThat(rejected.err()).contains("--skip-max 20", "--restart-numbers");
-            assertThat(old.blocking().exists("/busy2")).isFalse();
-            commands.ok("cp", "/busy", "/busy3");
-            assertThat(commands.ok("create", "-s", "/busy3/job-")).contains("job-0000000020");
-            assertThat(commands.run("mv", "/busy", "/busy2", "--skip-max=19", "--restart-numbers")
-                            .err())
-                    .contains("numbers below /busy2 restart");
-        }
-    }
-
-    @Test
     void numberedNamesInDescriptionsAndDirectoriesAdvanceSequenceCounter() throws Exception {
         Path file = Files.writeString(directory.resolve("d"), "/named: {job-0000001500: a, at-1700000000: b}");
         ann.ok("apply", "--file=" + file);

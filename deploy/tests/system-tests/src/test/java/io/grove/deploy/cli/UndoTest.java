@@ -219,23 +219,6 @@ class UndoTest {
     }
 
     @Test
-    void beforeLevelTwoNumbersAreSkippedAndVersionsRestart() throws Exception {
-        try (FirstLevelMember member = FirstLevelMember.start(directory)) {
-            Commands old = Commands.at(member.address());
-            old.ok("create", "/queue");
-            next(old, "/queue");
-            old.ok("set", "/queue", "1");
-            String then =
-                    "--at=" + old.ok("stat", "/queue", "--json").replaceAll("(?s).*\"mzxid\":\"?([0-9]+).*", "$1");
-            next(old, "/queue");
-            old.ok("rm", "-r", "/queue");
-
-            assertThat(restore(old, "/queue", then)).contains("versions restart");
-            assertThat(next(old, "/queue")).isEqualTo(2);
-        }
-    }
-
-    @Test
     void existingZnodesChangeOnlyWithOverwriteOrPrune() throws Exception {
         ann.ok("create", "-p", "/conf/value", "right");
         String then = now();

@@ -20,7 +20,7 @@ import { deletionOf, historyCommand, isBeyondHistory } from "./records.js";
  *
  * @typedef {{
  *   before?: string, time?: string, obstacle?: string, operations?: { create: Creation }[], ephemerals?: number,
- *   emptyContainers?: number, continuesNumbers?: boolean
+ *   emptyContainers?: number
  * }} Plan empty if the member has no state with the znode that the user may read
  */
 
@@ -39,7 +39,6 @@ const obstacles = {
   began_earlier: "The deletion may have begun before the oldest state in the member's memory.",
   hidden_hashes: "The subtree's ACLs contain password hashes that are hidden from you.",
   forbids_children: "An ACL in the subtree would not let you create the children.",
-  sequential: "The subtree has sequential znodes, whose numbering can be preserved only after the upgrade is finished.",
   numbers: "The subtree's versions or sequence numbers could not be preserved.",
 };
 
@@ -158,7 +157,7 @@ function Offer({ path, plan, command, reload }) {
 
 /** @param {{ path: string, plan: Plan, command: string, reload: () => void, onClose: () => void }} properties */
 function UndeleteDialog({ path, plan, command, reload, onClose }) {
-  const { operations = [], ephemerals = 0, emptyContainers = 0, before, continuesNumbers } = plan;
+  const { operations = [], ephemerals = 0, emptyContainers = 0, before } = plan;
   const [state, setState] = useState(/** @type {{ isBusy?: boolean, error?: Error }} */ ({}));
   const commit = () => {
     setState({ isBusy: true });
@@ -173,11 +172,10 @@ function UndeleteDialog({ path, plan, command, reload, onClose }) {
       "p",
       null,
       `This creates ${counted(operations.length, "znode")} in one transaction, with the data, ACLs and kinds from before zxid ${before}.`,
-      continuesNumbers && " Versions and sequence numbers continue where they left off.",
+      " Versions and sequence numbers continue where they left off.",
       ephemerals > 0 && ` It skips ${counted(ephemerals, "ephemeral znode")}.`,
       emptyContainers > 0 && ` It skips ${counted(emptyContainers, "empty container")}.`,
     ),
-    !continuesNumbers && h(Notice, { kind: "warning" }, "Versions and sequence numbers restart at 0."),
     h(
       "ul",
       { class: "creations", "aria-label": "Znodes", tabIndex: 0 },
