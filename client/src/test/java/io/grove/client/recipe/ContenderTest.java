@@ -73,7 +73,7 @@ class ContenderTest {
 
     @ParameterizedTest
     @CsvSource({
-        "lock-: candidate-: candidate-: lock-:slots=2,         HOLDS HOLDS WAITS HOLDS",
+        "lock-: candidate-: candidate-: lock-:slots=2,         HOLDS WAITS WAITS WAITS",
         "lock-: _c_a-lock-: 0f__lock__: _c_b-latch-:,          HOLDS WAITS HOLDS HOLDS",
         "0f__lock__: lock-: lock-: grove__lock__: latch-:,     HOLDS WAITS WAITS WAITS WAITS",
         "_c_a-__READ__: lock-:shared __READ__: _c_b-__WRIT__:, HOLDS HOLDS HOLDS WAITS",

@@ -95,7 +95,6 @@ final class LocksPage implements Page {
         json.addProperty("client", names.apply(znode.owner().value()));
         json.addProperty("since", Long.toString(znode.ctimeMs()));
         json.addProperty("token", Long.toString(znode.czxid()));
-        json.addProperty("mayHold", contender.standing() == Standing.MAY_HOLD);
         return json;
     }
 }

@@ -23,11 +23,6 @@ public final class LockQueues<T> {
     /** Whether a contender holds the lock. */
     public enum Standing {
         HOLDS,
-        /**
-         * The contender may hold the lock: it does if its client is from an earlier release, and waits otherwise. The
-         * znode does not show the release.
-         */
-        MAY_HOLD,
         WAITS
     }
 
@@ -98,9 +93,8 @@ public final class LockQueues<T> {
         }
 
         /**
-         * Whether a contender of a Grove client holds the lock. Clients of earlier releases see only contenders with
-         * the same name prefix. A queue that mixes kinds of recipes implies such a client, because newer clients do not
-         * stay queued behind a different kind.
+         * Whether a contender of a Grove client holds the lock. It waits for contenders with other name prefixes, and
+         * for those of another kind of recipe, which are about to leave.
          */
         private Standing ofGrove(QueueEntry entry, int slots) {
             Tally same = byGrovePrefix.computeIfAbsent(entry.prefix(), key -> new Tally());
@@ -108,10 +102,7 @@ public final class LockQueues<T> {
             boolean isAdmitted = same.admits(entry, slots);
             boolean waitsForForeign = entry.isReader() ? all.hasWriter : all.count > same.count;
             same.add(entry);
-            if (!isAdmitted) {
-                return Standing.WAITS;
-            }
-            return waitsForForeign && kinds.size() == 1 ? Standing.MAY_HOLD : Standing.HOLDS;
+            return isAdmitted && !waitsForForeign && kinds.size() == 1 ? Standing.HOLDS : Standing.WAITS;
         }
 
         /**

@@ -85,9 +85,9 @@ class LockQueuesTest {
     @CsvSource({
         "lock-:shared lock-:shared lock-: lock-:shared,        HOLDS HOLDS WAITS WAITS",
         "lock-:slots=2 lock-:slots=2 lock-:slots=2,            HOLDS HOLDS WAITS",
-        "lock-: candidate-: candidate-: lock-:slots=2,         HOLDS HOLDS WAITS HOLDS",
+        "lock-: candidate-: candidate-: lock-:slots=2,         HOLDS WAITS WAITS WAITS",
         "lock-: _c_a-lock-: 0f__lock__: _c_b-latch-:,          HOLDS WAITS HOLDS HOLDS",
-        "0f__lock__: lock-: lock-: grove__lock__: latch-:,     HOLDS MAY_HOLD WAITS WAITS WAITS",
+        "0f__lock__: lock-: lock-: grove__lock__: latch-:,     HOLDS WAITS WAITS WAITS WAITS",
         "_c_a-__READ__: lock-:shared __READ__: _c_b-__WRIT__:, HOLDS HOLDS HOLDS WAITS",
         "grove__lock__: 0f__rlock__: _c_a-__READ__:,           HOLDS WAITS HOLDS",
         "candidate-:shared candidate-:shared,                  HOLDS WAITS"

@@ -51,10 +51,8 @@
  * }} HistoricalValue
  *
  * @typedef {{
- *   znode: string, session: string, name?: string, client?: string, since: string | number, token: string,
- *   mayHold?: boolean
- * }} Contender `name`: what it has written into its znode; `client`: the name of its session, for observers;
- *   `mayHold`: it waits only for names that clients of earlier releases ignore
+ *   znode: string, session: string, name?: string, client?: string, since: string | number, token: string
+ * }} Contender `name`: what it has written into its znode; `client`: the name of its session, for observers
  *
  * @typedef {{ path: string, holders: Contender[], waiting: Contender[] }} Lock
  *

@@ -120,8 +120,6 @@ function Detail({ lock, reload }) {
             : h("span", null, nameOf(contender)),
           h("span", null, "since ", h(Moment, { at: contender.since }), ` (${ageOf(contender)})`),
           h("span", { class: "quiet" }, `token ${contender.token}`),
-          contender.mayHold &&
-            h("span", { class: "quiet" }, "may also hold the lock, if its client library is an earlier release"),
           isEditing &&
             mayEnd &&
             h("button", { type: "button", onClick: () => setEnding(contender) }, "End this session …"),
