@@ -1,7 +1,6 @@
 package io.grove.cli.time;
 
 import io.grove.api.internal.text.DurationText;
-import io.grove.cli.time.Zone.Offset;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -9,15 +8,18 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
+import java.time.zone.ZoneOffsetTransition;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +47,7 @@ record TimeText(Instant now, Map<String, String> environment) {
     private static final Pattern OFFSET =
             Pattern.compile("(?:utc|gmt)?([+-])(\\d\\d?)(?::?(\\d\\d))?(?: [a-z]{3,5}|\\[[a-z0-9_/+-]+])?");
     private static final Pattern MONTHS_AGO = Pattern.compile("(\\d{1,4}) ?(month|year)s?");
+    private static final DateTimeFormatter ABBREVIATION = DateTimeFormatter.ofPattern("z", Locale.US);
 
     /**
      * Parses a point in time. Throws {@link IllegalArgumentException} with the reason, as a clause that does not repeat
@@ -144,48 +147,47 @@ record TimeText(Instant now, Map<String, String> environment) {
             throw new IllegalArgumentException("a time of day has the form 09:00 or 09:00:30");
         }
         boolean isAbbreviation = name.matches("[a-z]{3,5}") && !name.matches("utc|gmt");
-        Zone zone = name.isEmpty() || isAbbreviation ? LocalZone.of(environment) : zone(name);
-        LocalDate day = date != null
-                ? date
-                : LocalDate.ofInstant(now, zone.at(now.getEpochSecond()).value());
-        LocalDateTime local = day.plusDays(days).atTime(hasTime ? timeOfDay(clock) : LocalTime.MIDNIGHT);
-        List<Offset> offsets = zone.showing(local);
+        ZoneId zone = name.isEmpty() || isAbbreviation ? LocalZone.of(environment) : zone(name);
+        LocalDate day = (date != null ? date : LocalDate.ofInstant(now, zone)).plusDays(days);
+        // A day begins at its first instant, also where the clock changes at midnight.
+        ZonedDateTime start = day.atStartOfDay(zone);
+        LocalDateTime local = hasTime ? day.atTime(timeOfDay(clock)) : start.toLocalDateTime();
         if (isAbbreviation) {
-            return local.toInstant(abbreviated(name, offsets));
+            return abbreviated(name, local, zone);
         }
-        if (offsets.size() == 1 || !hasTime) {
-            // A day begins at its first instant, also where the clock changes at midnight.
-            return local.toInstant(
-                    (offsets.isEmpty() ? zone.around(local) : offsets).get(0).value());
+        if (!hasTime) {
+            return start.toInstant();
         }
-        throw new IllegalArgumentException("the clock change " + (offsets.isEmpty() ? "skips" : "repeats")
-                + " this time, so add "
-                + zone.around(local).stream()
-                        .map(offset -> offset.value().toString())
-                        .collect(Collectors.joining(" or ")));
+        ZoneOffsetTransition change = zone.getRules().getTransition(local);
+        if (change != null) {
+            throw new IllegalArgumentException("the clock change " + (change.isGap() ? "skips" : "repeats")
+                    + " this time, so add " + change.getOffsetBefore() + " or " + change.getOffsetAfter());
+        }
+        return local.atZone(zone).toInstant();
     }
 
     /**
-     * The offset for a zone abbreviation, which must be the local zone's. Abbreviations are ambiguous: IST is used in
+     * A time with a zone abbreviation, which must be the local zone's. Abbreviations are ambiguous: IST is used in
      * India, Ireland and Israel.
      */
-    private static ZoneOffset abbreviated(String name, List<Offset> local) {
-        return local.stream()
-                .filter(offset -> offset.name().equalsIgnoreCase(name))
+    private static Instant abbreviated(String name, LocalDateTime time, ZoneId zone) {
+        return zone.getRules().getValidOffsets(time).stream()
+                .map(offset -> ZonedDateTime.ofStrict(time, offset, zone))
+                .filter(zoned -> zoned.format(ABBREVIATION).equalsIgnoreCase(name))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(name.toUpperCase(Locale.ROOT)
                         + " is not the local zone at that time, and abbreviations are ambiguous, so give an offset"))
-                .value();
+                .toInstant();
     }
 
-    private static Zone zone(String name) {
+    private static ZoneId zone(String name) {
         if (name.matches("z|utc|gmt")) {
-            return Zone.of(ZoneOffset.UTC);
+            return ZoneOffset.UTC;
         }
         Matcher offset = OFFSET.matcher(name);
         if (offset.matches()) {
             int sign = offset.group(1).equals("-") ? -1 : 1;
-            return Zone.of(ZoneOffset.ofHoursMinutes(sign * number(offset.group(2)), sign * number(offset.group(3))));
+            return ZoneOffset.ofHoursMinutes(sign * number(offset.group(2)), sign * number(offset.group(3)));
         }
         return LocalZone.named(name)
                 .orElseThrow(() -> new IllegalArgumentException(

@@ -2,23 +2,18 @@ package io.grove.cli.time;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Points in time as users type them, in their zones. */
 class TimeTextTest {
     private static final Instant NOW = Instant.parse("2026-01-31T20:00:00Z");
-    private static final String PARIS_RULE = "CET-1CEST,M3.5.0,M10.5.0/3";
-    private static final Path PARIS_FILE = Path.of("/usr/share/zoneinfo/Europe/Paris");
 
     /** In the Paris time zone, all of these mean 08:00 UTC on 2026-01-31. */
     private static final List<String> FORMS = List.of(
@@ -80,14 +75,19 @@ class TimeTextTest {
     }
 
     @Test
-    void tzVariableHasItsPosixMeaning() {
-        Map.of("UTC+2", "14:00", "", "12:00", "CET-1CEST", "10:00", ":Europe/Paris", "10:00", "<+0530>-5:30", "06:30")
+    void tzVariableNamesAZone() {
+        Map.of("Etc/GMT+2", "14:00", "", "12:00", "UTC", "12:00", ":Europe/Paris", "10:00", "EST5EDT", "16:00")
                 .forEach((zone, utc) ->
                         assertThat(read(zone, "2026-07-01 12:00")).as(zone).isEqualTo("2026-07-01T" + utc + ":00Z"));
-        assertThat(new TimeText(NOW, Map.of("TZ", "Asia/Tokyo", "TZDIR", "/none")).parse("2026-07-01 12:00"))
-                .isEqualTo("2026-07-01T03:00:00Z");
-        assertRejected("Europe/Pariss", "09:00", "TZ=Europe/Pariss names no time zone");
-        assertThat(read("Europe/Pariss", "1h")).isEqualTo("2026-01-31T19:00:00Z");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Europe/Pariss", "UTC+2", "GMT-3", "CET-1CEST,M3.5.0,M10.5.0/3", ":/etc/localtime"})
+    void anyOtherTzIsRejectedOnlyForLocalTimes(String zone) {
+        assertRejected(zone, "09:00", "TZ=" + zone + " is not a time zone name");
+        assertRejected(zone, "yesterday", "give an offset");
+        assertThat(read(zone, "1h")).isEqualTo("2026-01-31T19:00:00Z");
+        assertThat(read(zone, "09:00 +01:00")).isEqualTo("2026-01-31T08:00:00Z");
     }
 
     @Test
@@ -99,38 +99,18 @@ class TimeTextTest {
         assertRejected("", "09:00 IST", "ambiguous");
         assertRejected("", "2026-02-30", "no such date");
         assertRejected("", "2026-01-31-09:00", "a time of day has the form");
-        assertRejected(PARIS_RULE, "2026-03-29 02:30", "skips this time");
+        assertRejected("Europe/Paris", "2026-03-29 02:30", "skips this time");
         assertRejected("Europe/Paris", "2026-10-25 02:30", "repeats this time, so add +02:00 or +01:00");
-        assertThat(read(PARIS_RULE, "2026-10-25 02:30 CET")).isEqualTo("2026-10-25T01:30:00Z");
+        assertThat(read("Europe/Paris", "2026-10-25 02:30 CET")).isEqualTo("2026-10-25T01:30:00Z");
     }
 
     @Test
-    void rulesAndFilesAgreeWithJava() {
-        assumeTrue(Files.exists(PARIS_FILE), "needs the zones of the system");
-        Map.of(
-                        PARIS_RULE,
-                        "Europe/Paris",
-                        ":" + PARIS_FILE,
-                        "Europe/Paris",
-                        "AEST-10AEDT,M10.1.0,M4.1.0/3",
-                        "Australia/Sydney")
-                .forEach((variable, id) -> {
-                    Zone zone = LocalZone.of(Map.of("TZ", variable));
-                    Zone java = Zone.of(ZoneId.of(id));
-                    new Random(1)
-                            .longs(3_000, 1_300_000_000L, 2_400_000_000L)
-                            .forEach(second -> assertThat(zone.at(second).value())
-                                    .isEqualTo(java.at(second).value()));
-                });
-    }
-
-    @Test
-    void changedTextsAndZonesAreReadOrRejected() {
+    void changedTextsAreReadOrRejected() {
         Random random = new Random(2);
         for (int round = 0; round < 5_000; round++) {
             String text = changed(FORMS.get(random.nextInt(FORMS.size())), random);
             try {
-                read(random.nextBoolean() ? PARIS_RULE : changed(PARIS_RULE, random), text);
+                read("Europe/Paris", text);
             } catch (IllegalArgumentException rejected) {
                 assertThat(rejected).as(text).isExactlyInstanceOf(IllegalArgumentException.class);
             }
@@ -143,18 +123,5 @@ class TimeTextTest {
         return text.substring(0, at)
                 + signs.charAt(random.nextInt(signs.length()))
                 + text.substring(at + random.nextInt(2));
-    }
-
-    @Test
-    void aDamagedZoneFileIsReadOrRejected() throws IOException {
-        assumeTrue(Files.exists(PARIS_FILE), "needs the zones of the system");
-        byte[] whole = Files.readAllBytes(PARIS_FILE);
-        Random random = new Random(3);
-        for (int at = 0; at < whole.length; at++) {
-            byte[] damaged = whole.clone();
-            damaged[at] = (byte) random.nextInt();
-            ZoneFile.parse(damaged)
-                    .ifPresent(zone -> assertThat(zone.at(NOW.getEpochSecond())).isNotNull());
-        }
     }
 }

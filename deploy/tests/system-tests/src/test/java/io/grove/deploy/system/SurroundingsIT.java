@@ -153,7 +153,7 @@ class SurroundingsIT {
         LocalDateTime soon =
                 LocalDateTime.now(ZoneOffset.ofHours(-2)).plusHours(1).withNano(0);
         await().atMost(TIMEOUT)
-                .until(() -> run("TZ=UTC+2 \"$@\" audit '/a b' --since 1h30m --until " + soon)
+                .until(() -> run("TZ=Etc/GMT+2 \"$@\" audit '/a b' --since 1h30m --until " + soon)
                         .out()
                         .contains("create"));
     }
