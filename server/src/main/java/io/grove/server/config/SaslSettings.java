@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** The SASL settings. */
 public final class SaslSettings {
@@ -44,10 +43,5 @@ public final class SaslSettings {
             throw new IllegalArgumentException(text);
         }
         return names;
-    }
-
-    /** Returns a system property that a JAAS file references in a value; null if it is not set. */
-    public static @Nullable String property(String name) {
-        return name.isEmpty() ? null : System.getProperty(name.equals("/") ? "file.separator" : name);
     }
 }

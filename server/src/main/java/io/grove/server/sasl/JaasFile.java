@@ -1,27 +1,37 @@
 package io.grove.server.sasl;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
-import java.io.StreamTokenizer;
-import java.io.StringReader;
-import java.io.UncheckedIOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.NoSuchAlgorithmException;
+import java.security.URIParameter;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.security.auth.login.AppConfigurationEntry;
+import javax.security.auth.login.Configuration;
 
 /**
- * Reads one section of a JAAS file, with the grammar of the JDK. The JDK's own reader fails at a byte order mark, and
- * its errors quote the file, which has passwords.
+ * Reads one section of a JAAS file with the JDK's reader, as ZooKeeper does. The JDK's errors quote the file, which has
+ * passwords, so neither their text nor the exceptions themselves are passed on.
  */
 public final class JaasFile {
-    private static final Set<String> FLAGS = Set.of("required", "requisite", "sufficient", "optional");
+    private static final int BYTES_MAX = 4 << 20;
 
-    private final StreamTokenizer tokens;
-    private final Function<String, @Nullable String> properties;
+    /** What the JDK's reader puts in place of bytes that are not UTF-8. */
+    private static final String REPLACEMENT = "\uFFFD";
+
+    /** The part of a JDK syntax error that comes before any text from the file. */
+    private static final Pattern EXPECTED =
+            Pattern.compile("Configuration Error:\\s+(?:Line ([\\d,]+): )?expected \\[([^\\]]+)]");
+
+    private JaasFile() {}
 
     /** One login module of a section. */
     public record Entry(String module, Map<String, String> options) {
@@ -31,111 +41,64 @@ public final class JaasFile {
         }
     }
 
-    private JaasFile(String text, Function<String, @Nullable String> properties) {
-        this.properties = properties;
-        tokens = new StreamTokenizer(new StringReader(text));
-        "$_-*".chars().forEach(letter -> tokens.wordChars(letter, letter));
-        tokens.slashSlashComments(true);
-        tokens.slashStarComments(true);
-    }
-
-    /**
-     * The entries of a section.
-     *
-     * @param properties the values of the properties that options name
-     */
-    public static List<Entry> section(String text, String name, Function<String, @Nullable String> properties)
-            throws SaslSetupException {
-        return new JaasFile(text, properties).find(name);
-    }
-
-    private List<Entry> find(String wanted) throws SaslSetupException {
-        List<Entry> found = null;
-        advance();
-        while (tokens.ttype != StreamTokenizer.TT_EOF) {
-            boolean isWanted = text("the name of a section").equals(wanted);
-            if (isWanted && found != null) {
-                throw problem("the section " + wanted + " occurs twice");
+    /** The entries of a section; never empty. */
+    public static List<Entry> section(Path file, String name) throws SaslSetupException {
+        requireReadable(file);
+        AppConfigurationEntry[] modules = parse(file).getAppConfigurationEntry(name);
+        if (modules == null) {
+            throw new SaslSetupException("it has no section " + name + " with a login module, see sasl.jaas.section");
+        }
+        List<Entry> entries = new ArrayList<>();
+        for (AppConfigurationEntry module : modules) {
+            Map<String, String> options = new TreeMap<>();
+            module.getOptions().forEach((key, value) -> options.put(key, String.valueOf(value)));
+            if (options.toString().contains(REPLACEMENT)) {
+                throw new SaslSetupException("an option is not UTF-8 text; save the file as UTF-8");
             }
-            expect('{');
-            List<Entry> entries = new ArrayList<>();
-            while (tokens.ttype != '}') {
-                entries.add(entry(isWanted));
+            entries.add(new Entry(module.getLoginModuleName(), options));
+        }
+        return entries;
+    }
+
+    /** Rejects a file that is too large, or whose encoding the JDK's reader would report as a syntax error. */
+    private static void requireReadable(Path file) throws SaslSetupException {
+        try (InputStream in = Files.newInputStream(file)) {
+            if (Files.size(file) > BYTES_MAX) {
+                throw new SaslSetupException("it has more than " + BYTES_MAX + " bytes");
             }
-            advance();
-            expect(';');
-            found = isWanted ? entries : found;
-        }
-        if (found == null) {
-            throw new SaslSetupException("it has no section " + wanted + ", see sasl.jaas.section");
-        }
-        return found;
-    }
-
-    private Entry entry(boolean isWanted) throws SaslSetupException {
-        String module = text("a login module or '}'");
-        if (tokens.sval == null || !FLAGS.contains(tokens.sval.toLowerCase(Locale.ROOT))) {
-            throw problem("expected 'required' after the login module");
-        }
-        advance();
-        Map<String, String> options = new LinkedHashMap<>();
-        while (tokens.ttype != ';') {
-            String key = text("an option or ';'");
-            expect('=');
-            String value = tokens.sval;
-            if (value == null) {
-                throw problem("expected a value in quotes");
+            String start = new String(in.readNBytes(2), UTF_8);
+            if (start.contains(REPLACEMENT) || start.contains("\0")) {
+                throw new SaslSetupException(
+                        "it has a byte order mark or is not UTF-8 text; save it as UTF-8 without a byte order mark");
             }
-            options.put(key, isWanted ? expanded(value) : value);
-            advance();
-        }
-        advance();
-        return new Entry(module, options);
-    }
-
-    private String expanded(String value) throws SaslSetupException {
-        StringBuilder result = new StringBuilder();
-        int done = 0;
-        for (int open = value.indexOf("${"); open >= 0; open = value.indexOf("${", done)) {
-            int close = value.indexOf('}', open);
-            if (close < 0) {
-                break;
-            }
-            String replacement = properties.apply(value.substring(open + 2, close));
-            if (replacement == null) {
-                throw problem("a value has ${...} with a system property that is not set");
-            }
-            result.append(value, done, open).append(replacement);
-            done = close + 1;
-        }
-        return result.append(value, done, value.length()).toString();
-    }
-
-    private String text(String expected) throws SaslSetupException {
-        String text = tokens.sval;
-        if (text == null) {
-            throw problem("expected " + expected);
-        }
-        advance();
-        return text;
-    }
-
-    private void expect(char sign) throws SaslSetupException {
-        if (tokens.ttype != sign) {
-            throw problem("expected '" + sign + "'");
-        }
-        advance();
-    }
-
-    private void advance() {
-        try {
-            tokens.nextToken();
         } catch (IOException e) {
-            throw new UncheckedIOException("a text in memory can't be read", e);
+            throw new SaslSetupException(String.valueOf(e.getMessage()));
         }
     }
 
-    private SaslSetupException problem(String what) {
-        return new SaslSetupException("line " + tokens.lineno() + ": " + what);
+    private static Configuration parse(Path file) throws SaslSetupException {
+        try {
+            return Configuration.getInstance("JavaLoginConfig", new URIParameter(file.toUri()));
+        } catch (NoSuchAlgorithmException e) {
+            throw new SaslSetupException(problem(
+                    e.getCause() == null ? "" : String.valueOf(e.getCause().getMessage())));
+        } catch (IllegalArgumentException _) {
+            throw new SaslSetupException("a value has ${} without the name of a system property");
+        }
+    }
+
+    private static String problem(String message) {
+        Matcher expected = EXPECTED.matcher(message);
+        if (expected.lookingAt()) {
+            String where = expected.group(1) == null ? "at its end" : "line " + expected.group(1);
+            return where + ": expected [" + expected.group(2) + "]";
+        } else if (message.contains("expand")) {
+            return "a value has ${...} with a system property that is empty or not set";
+        } else if (message.contains("control flag")) {
+            return "expected 'required' after a login module";
+        } else if (message.contains("multiple entries")) {
+            return "a section occurs twice";
+        }
+        return "it is not in JAAS syntax";
     }
 }

@@ -1,12 +1,9 @@
 package io.grove.server.sasl;
 
-import io.grove.api.internal.text.SavedText;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.SaslSettings;
 import io.grove.tree.Caller;
 import io.grove.tree.Identity;
-import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -16,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A member's SASL configuration: users with passwords, a keytab, and the name mapping rules. Thread-safe. */
 public final class Mechanisms {
-    private static final int FILE_BYTES_MAX = 4 << 20;
     private static final String USER = "user_";
 
     private final Map<String, String> passwords = new HashMap<>();
@@ -32,8 +28,7 @@ public final class Mechanisms {
 
     private Mechanisms(Path file, GroveConfig config) throws SaslSetupException {
         try {
-            kerberos =
-                    take(JaasFile.section(text(file), config.get(SaslSettings.JAAS_SECTION), SaslSettings::property));
+            kerberos = take(entries(file, config.get(SaslSettings.JAAS_SECTION)));
         } catch (SaslSetupException e) {
             throw new SaslSetupException("sasl.jaas.file " + file + " can't be used: " + e.getMessage());
         }
@@ -45,19 +40,11 @@ public final class Mechanisms {
         superusers = config.get(SaslSettings.SUPERUSERS);
     }
 
-    private static String text(Path file) throws SaslSetupException {
+    private static List<JaasFile.Entry> entries(Path file, String section) throws SaslSetupException {
         if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
             throw new SaslSetupException("it is not a file that the member can read");
         }
-        try (InputStream in = Files.newInputStream(file)) {
-            byte[] bytes = in.readNBytes(FILE_BYTES_MAX + 1);
-            if (bytes.length > FILE_BYTES_MAX) {
-                throw new SaslSetupException("it has more than " + FILE_BYTES_MAX + " bytes");
-            }
-            return SavedText.orLatin1(bytes);
-        } catch (IOException e) {
-            throw new SaslSetupException(String.valueOf(e.getMessage()));
-        }
+        return JaasFile.section(file, section);
     }
 
     /** Takes the users of all entries, as ZooKeeper does. Returns the Kerberos service, if there is one. */
@@ -98,11 +85,13 @@ public final class Mechanisms {
         return !passwords.isEmpty();
     }
 
-    @Nullable String password(String user) {
+    @Nullable
+    String password(String user) {
         return passwords.get(user);
     }
 
-    @Nullable KerberosService kerberos() {
+    @Nullable
+    KerberosService kerberos() {
         return kerberos;
     }
 

@@ -1,5 +1,6 @@
 package io.grove.server.sasl;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,6 +13,7 @@ import io.grove.server.testing.TestEnsemble;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Security;
@@ -69,12 +71,12 @@ final class MechanismsTest {
 
     @Test
     void realisticJaasFileIsParsed() throws Exception {
-        Mechanisms mechanisms = read(directory, "\uFEFF" + """
+        Mechanisms mechanisms = read(directory, """
                 // For ZooKeeper.
-                QuorumServer { a.B required user_peer="${not.set}"; };
+                QuorumServer { a.B required user_peer="other"; };
                 Server {
                   org.apache.kafka.common.security.plain.PlainLoginModule REQUIRED /* as Kafka's guides have it */
-                    username="admin" user_kafka-1="pä\\"ss;//" "user_ann@home"='${/}${' user_plain=word;
+                    username="admin" user_kafka-1="pä\\"ss;//" "user_ann@home"="${/}${" user_plain=word;
                   KRB5 useKeyTab=true keyTab="KEYTAB" storeKey=true principal="zookeeper/h@A.TEST";
                 };
                 """.replace("\n", "\r\n"));
@@ -89,12 +91,16 @@ final class MechanismsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             Client { a.B required user_a="hidden"; };                          | no section Server
-            Server { a.B required user_a="hidden" };                           | line 1: expected an option or ';'
-            Server { a.B required user_a "hidden"; };                          | expected '='
-            Server { a.B required user_a=123hidden; };                         | expected a value in quotes
+            Server { a.B required user_a="hidden" };                           | line 1: expected [option key]
+            Server { a.B required user_a "hidden"; };                          | expected [=]
+            Server { a.B required user_a=123hidden; };                         | expected [option value]
             Server { a.B user_a="hidden"; };                                   | expected 'required'
-            Server { a.B required user_a="hidden";                             | expected a login module or '}'
+            Server { a.B required user_a="hidden";                             | at its end: expected [module class name]
             Server { a.B required user_a="${hidden}"; };                       | system property
+            Server { a.B required user_a="hidden${}"; };                       | system property
+            Client { a.B required user_a="${hidden}"; }; Server { };           | system property
+            Server { a.B required user_a='hidden'; };                          | expected [option value]
+            Server { a.B hidden; };                                            | expected 'required'
             Server { a.B required user_a=""; };                                | user_a needs a name and a password
             Server { a.B required password="hidden"; };                        | neither an option user_NAME nor
             Server { }; Server { };                                            | twice
@@ -109,7 +115,33 @@ final class MechanismsTest {
                 .isInstanceOf(SaslSetupException.class)
                 .hasMessageStartingWith("sasl.jaas.file ")
                 .hasMessageContaining(problem)
-                .hasMessageNotContaining("hidden");
+                .hasMessageNotContainingAny("hidden", "HIDDEN")
+                .hasNoCause();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ISO-8859-1", "UTF-16", "UTF-16LE", "UTF-16BE"})
+    void aPasswordInAnotherEncodingIsRejected(String encoding) throws Exception {
+        Path file = Files.write(
+                directory.resolve("jaas.conf"),
+                "Server { a.B required user_a=\"grüß\"; };".getBytes(Charset.forName(encoding)));
+
+        assertThatThrownBy(() -> JaasFile.section(file, "Server")).hasMessageContaining("not UTF-8 text; save");
+    }
+
+    @Test
+    void aByteOrderMarkIsNamedAsTheCause() {
+        assertThatThrownBy(() -> read(directory, "\uFEFFServer { a.B required user_a=b; };"))
+                .hasMessageContaining("byte order mark");
+    }
+
+    @Test
+    void aCommentMayBeInLatin1AsInZooKeeper() throws Exception {
+        Path file = Files.write(
+                directory.resolve("my jaas.conf"),
+                "// Müller\nServer { a.B required user_a=b; };".getBytes(ISO_8859_1));
+
+        assertThat(JaasFile.section(file, "Server").getFirst().options()).containsEntry("user_a", "b");
     }
 
     @Test

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Fuzzes the JAAS file and the client's token with arbitrary bytes. */
+/** Fuzzes the client's token with arbitrary bytes. */
 class SaslFuzzTest {
     private static final String JAAS =
             "Server { a.B required user_a=\"b${/}\"; /**/ KRB5 keyTab=\"KEYTAB\" principal=\"*\"; };";
@@ -24,7 +24,6 @@ class SaslFuzzTest {
 
     static Stream<byte[]> seeds() {
         return Stream.of(
-                        JAAS,
                         "username=\"a\",realm=\"zk-sasl-md5\",nonce=\"n\",nc=00000001,cnonce=\"c\",response=0,qop=auth")
                 .map(text -> text.getBytes(UTF_8));
     }
@@ -32,12 +31,6 @@ class SaslFuzzTest {
     @MethodSource("seeds")
     @FuzzTest
     void areRejectedOrUsedAndProveNothing(byte[] bytes) {
-        String text = new String(bytes, UTF_8);
-        try {
-            assertThat(JaasFile.section(text, "Server", name -> "")).isNotNull();
-        } catch (SaslSetupException rejected) {
-            assertThat(rejected.getMessage()).doesNotContain("\n");
-        }
         Negotiation digest = mechanisms.negotiate();
         assertThat(digest.take(new byte[0])).isInstanceOf(Negotiation.Challenge.class);
         assertThat(digest.take(bytes)).isInstanceOf(Negotiation.Failed.class);

@@ -1,10 +1,8 @@
 package io.grove.migration.remote;
 
-import io.grove.api.internal.text.SavedText;
 import io.grove.server.sasl.JaasFile;
 import io.grove.server.sasl.SaslSetupException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -28,8 +26,6 @@ import javax.security.sasl.SaslException;
 
 /** The SASL identity in a section of a JAAS file: a DIGEST-MD5 user, or a Kerberos principal. Thread-safe. */
 final class SaslLogin {
-    private static final int FILE_BYTES_MAX = 4 << 20;
-
     private final String origin;
     private final JaasFile.Entry entry;
 
@@ -45,12 +41,12 @@ final class SaslLogin {
 
     /** Reads a section. With Kerberos it also logs in, so that a wrong keytab is detected immediately. */
     static SaslLogin read(Path file, String section) throws IOException {
-        if (!Files.isReadable(file) || Files.isDirectory(file)) {
+        if (!Files.isReadable(file) || !Files.isRegularFile(file)) {
             throw new IOException("the JAAS file " + file + " is not a file that this user can read");
         }
         List<JaasFile.Entry> entries;
-        try (InputStream in = Files.newInputStream(file)) {
-            entries = JaasFile.section(SavedText.orLatin1(in.readNBytes(FILE_BYTES_MAX)), section, System::getProperty);
+        try {
+            entries = JaasFile.section(file, section);
         } catch (SaslSetupException e) {
             String problem = String.valueOf(e.getMessage()).replace(", see sasl.jaas.section", "");
             throw new IOException("the JAAS file " + file + " can't be used: " + problem, e);
