@@ -1,7 +1,7 @@
 package io.grove.cli.access;
 
 import io.grove.Grove;
-import io.grove.api.internal.text.SavedText;
+import io.grove.api.internal.text.NotUtf8Exception;
 import io.grove.cli.ConnectedCommand;
 import io.grove.cli.document.Documents;
 import io.grove.cli.document.Node;
@@ -16,6 +16,7 @@ import io.grove.client.Acl;
 import io.grove.client.ClientConfig;
 import io.grove.client.GroveAdmin;
 import io.grove.client.GroveClient;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;
@@ -77,7 +78,8 @@ public final class ApplyCommand extends ConnectedCommand {
     /** Parses the file, and returns the task that applies it. */
     private Callable<Integer> parsed() throws IOException {
         try {
-            String text = SavedText.of(InputBytes.read(file, spec()));
+            String text = Documents.decoded(new ByteArrayInputStream(InputBytes.read(file, spec())))
+                    .readAllAsString();
             List<Node> documents = Documents.parse(text, isNamedYaml());
             if (PolicyFile.isIn(documents)) {
                 PolicyFile policy = PolicyFile.of(documents);
@@ -86,7 +88,7 @@ public final class ApplyCommand extends ConnectedCommand {
             Description znodes = Description.of(documents, text.length());
             return () -> apply(znodes);
         } catch (CharacterCodingException e) {
-            throw wrongUsage(file + " is not UTF-8 text");
+            throw wrongUsage(file + " " + NotUtf8Exception.PROBLEM);
         } catch (IllegalArgumentException e) {
             throw wrongUsage(file + ": " + e.getMessage());
         }

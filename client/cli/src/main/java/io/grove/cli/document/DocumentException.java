@@ -6,10 +6,4 @@ public final class DocumentException extends IllegalArgumentException {
     public DocumentException(int line, String what) {
         super("line " + line + ": " + what);
     }
-
-    /** Reports a syntax error from a parser. */
-    DocumentException(int line, String what, Exception cause) {
-        this(line, what);
-        initCause(cause);
-    }
 }

@@ -2,12 +2,15 @@ package io.grove.cli.document;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.Reader;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
 
 /** Reads documents in JSON or YAML, and recognizes the format by the content. */
 public final class Documents {
@@ -18,9 +21,14 @@ public final class Documents {
 
     private Documents() {}
 
+    /** Decodes a file as YAML specifies: UTF-8, or the Unicode encoding that its byte order mark indicates. */
+    public static Reader decoded(InputStream in) {
+        return new YamlUnicodeReader(in);
+    }
+
     /**
-     * Parses text that may be hand-written. Text that begins like JSON but is not valid JSON is parsed as flow-style
-     * YAML, unless YAML would misread a JSON error as data.
+     * Parses text that may be hand-written. Text that begins like JSON must be JSON, unless the file name indicates
+     * YAML, because YAML would misread a JSON comment or an unclosed string as data.
      *
      * @param isNamedYaml whether the file name indicates YAML
      * @throws DocumentException if it is malformed
@@ -29,39 +37,9 @@ public final class Documents {
         if (COMMENT.matcher(text).lookingAt()) {
             throw new DocumentException(1, "JSON has no comments, and YAML comments begin with #");
         }
-        if (!LIKE_JSON.matcher(text).lookingAt()) {
-            return all(text, false);
-        }
-        try {
-            return all(text, true);
-        } catch (DocumentException notJson) {
-            if (notJson.getCause() == null || (!isNamedYaml && isMisreadAsYaml(text))) {
-                throw notJson;
-            }
-            try {
-                return all(text, false);
-            } catch (DocumentException notYaml) {
-                throw isNamedYaml ? notYaml : notJson;
-            }
-        }
-    }
-
-    /** Reads machine-generated text, one document at a time; throws {@link DocumentException} if it is malformed. */
-    public static void read(BufferedReader text, Consumer<Node> consumer) throws IOException {
-        text.mark(1);
-        boolean isJson = text.read() == '{';
-        text.reset();
-        if (isJson) {
-            JsonDocuments.read(text, consumer);
-        } else {
-            YamlDocuments.read(text, consumer);
-        }
-    }
-
-    private static List<Node> all(String text, boolean isJson) {
         List<Node> documents = new ArrayList<>();
         try {
-            if (isJson) {
+            if (!isNamedYaml && LIKE_JSON.matcher(text).lookingAt()) {
                 JsonDocuments.read(new StringReader(text), documents::add);
             } else {
                 YamlDocuments.read(new StringReader(text), documents::add);
@@ -72,21 +50,16 @@ public final class Documents {
         return documents;
     }
 
-    /** Whether the text has a JavaScript-style comment, or a string with a line break or an escape that JSON lacks. */
-    private static boolean isMisreadAsYaml(String text) {
-        boolean isInString = false;
-        for (int i = 1; i < text.length() - 1; i++) {
-            char c = text.charAt(i);
-            if (c == '"') {
-                isInString = !isInString;
-            } else if (isInString) {
-                if (c == '\n' || (c == '\\' && "\"\\/bfnrtu".indexOf(text.charAt(++i)) < 0)) {
-                    return true;
-                }
-            } else if (text.startsWith("/*", i) || (text.startsWith("//", i) && text.charAt(i - 1) != ':')) {
-                return true;
-            }
+    /** Reads machine-generated text, one document at a time; throws {@link DocumentException} if it is malformed. */
+    public static void read(InputStream in, Consumer<Node> consumer) throws IOException {
+        BufferedReader text = new BufferedReader(decoded(in));
+        text.mark(1);
+        boolean isJson = text.read() == '{';
+        text.reset();
+        if (isJson) {
+            JsonDocuments.read(text, consumer);
+        } else {
+            YamlDocuments.read(text, consumer);
         }
-        return false;
     }
 }

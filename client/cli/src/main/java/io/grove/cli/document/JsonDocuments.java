@@ -10,39 +10,40 @@ import io.grove.cli.document.Node.Scalar;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.Reader;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
-/** Reads a sequence of JSON objects (RFC 8259). Numbers keep their original text. */
+/**
+ * Reads a sequence of JSON objects (RFC 8259). Numbers keep their original text. Uses Gson's streaming reader, because
+ * its tree has no line numbers, and silently drops all but the last value of a repeated name.
+ */
 final class JsonDocuments {
     /** Extracts Gson's line and column, which Gson exposes only in messages and {@code toString()}. */
     private static final Pattern POSITION = Pattern.compile(" at line (\\d+) column (\\d+)");
 
     private final JsonReader json;
-    private final Nesting nesting = new Nesting();
 
     private JsonDocuments(Reader text) {
         json = new JsonReader(text);
-        json.setNestingLimit(Integer.MAX_VALUE);
     }
 
-    /** Passes each document to the consumer; throws {@link DocumentException}, with a cause if the syntax is wrong. */
+    /** Passes each document to the consumer; throws {@link DocumentException} for a malformed one. */
     static void read(Reader text, Consumer<Node> consumer) throws IOException {
         JsonDocuments documents = new JsonDocuments(text);
         try {
             while (documents.hasNext()) {
-                consumer.accept(documents.document());
+                consumer.accept(documents.value(1));
             }
         } catch (EOFException e) {
-            throw new DocumentException(documents.line(), "the JSON ends before it is complete", e);
+            throw new DocumentException(documents.line(), "the JSON ends before it is complete");
         } catch (MalformedJsonException e) {
-            throw new DocumentException(documents.line(), problem(String.valueOf(e.getMessage())), e);
+            throw new DocumentException(documents.line(), problem(String.valueOf(e.getMessage())));
         }
     }
 
@@ -61,54 +62,44 @@ final class JsonDocuments {
         return next != JsonToken.END_DOCUMENT;
     }
 
-    private Node document() throws IOException {
-        Node document = null;
-        while (document == null) {
-            document = step();
-        }
-        return document;
-    }
-
-    /** Reads one token; returns the document if that is complete. */
-    private @Nullable Node step() throws IOException {
+    private Node value(int depth) throws IOException {
         JsonToken next = json.peek();
         int line = line();
-        switch (next) {
-            case BEGIN_OBJECT -> {
-                json.beginObject();
-                nesting.begin(line, parts -> object(line, Nesting.fields(parts)));
-            }
-            case BEGIN_ARRAY -> {
-                json.beginArray();
-                nesting.begin(line, items -> new Node.Sequence(line, items));
-            }
-            case END_OBJECT -> {
-                json.endObject();
-                return nesting.end();
-            }
-            case END_ARRAY -> {
-                json.endArray();
-                return nesting.end();
-            }
+        return switch (next) {
+            case BEGIN_OBJECT -> object(line, depth);
+            case BEGIN_ARRAY -> array(line, depth);
             case NULL -> {
                 json.nextNull();
-                nesting.add(new Scalar(line, "null", Kind.NOTHING));
+                yield new Scalar(line, "null", Kind.NOTHING);
             }
-            case NAME -> nesting.add(new Scalar(line, json.nextName(), Kind.TEXT));
-            case BOOLEAN -> nesting.add(new Scalar(line, String.valueOf(json.nextBoolean()), Kind.TEXT));
-            default -> nesting.add(new Scalar(line, json.nextString(), Kind.TEXT));
-        }
-        return null;
+            case BOOLEAN -> new Scalar(line, String.valueOf(json.nextBoolean()), Kind.TEXT);
+            default -> new Scalar(line, json.nextString(), Kind.TEXT);
+        };
     }
 
-    private static Node object(int line, List<Field> fields) {
-        Set<String> names = new HashSet<>();
-        for (Field field : fields) {
-            if (!names.add(field.name())) {
-                throw field.key().wrong("the name '" + field.name() + "' occurs twice in one JSON object");
+    private Node object(int line, int depth) throws IOException {
+        Node.requireDepth(depth, line);
+        Map<String, Field> fields = new LinkedHashMap<>();
+        json.beginObject();
+        while (json.hasNext()) {
+            Scalar key = new Scalar(line(), json.nextName(), Kind.TEXT);
+            if (fields.put(key.text(), new Field(key, value(depth + 1))) != null) {
+                throw key.wrong("the name '" + key.text() + "' occurs twice in one JSON object");
             }
         }
-        return new Node.Mapping(line, fields);
+        json.endObject();
+        return new Node.Mapping(line, List.copyOf(fields.values()));
+    }
+
+    private Node array(int line, int depth) throws IOException {
+        Node.requireDepth(depth, line);
+        List<Node> items = new ArrayList<>();
+        json.beginArray();
+        while (json.hasNext()) {
+            items.add(value(depth + 1));
+        }
+        json.endArray();
+        return new Node.Sequence(line, items);
     }
 
     private int line() {

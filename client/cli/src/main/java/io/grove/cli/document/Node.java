@@ -12,6 +12,17 @@ import org.jspecify.annotations.Nullable;
  * suggests.
  */
 public sealed interface Node {
+    /** The deepest allowed nesting, which protects the call stack of the parsers. */
+    int DEPTH_MAX = 200;
+
+    /** Rejects a collection on this line that is nested too deeply. */
+    static void requireDepth(int depth, int line) {
+        if (depth > DEPTH_MAX) {
+            throw new DocumentException(
+                    line, "there are more than " + DEPTH_MAX + " levels; join the names of znodes, as in a/b/c");
+        }
+    }
+
     /** The line on which the value begins, from 1. */
     int line();
 
@@ -27,9 +38,7 @@ public sealed interface Node {
         /** Null. */
         NOTHING,
         /** Bytes, in Base64. */
-        BINARY,
-        /** YAML's merge key; as a value it is a plain string. */
-        MERGE
+        BINARY
     }
 
     /** A single value, with its text as it was written. */
@@ -51,7 +60,7 @@ public sealed interface Node {
             return switch (kind) {
                 case NOTHING -> null;
                 case BINARY -> decoded();
-                case TEXT, MERGE -> text.getBytes(UTF_8);
+                case TEXT -> text.getBytes(UTF_8);
             };
         }
 

@@ -1,15 +1,23 @@
 package io.grove.cli.subtree;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grove.cli.document.Documents;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(120)
 class DescriptionTest {
@@ -22,12 +30,12 @@ class DescriptionTest {
             "/a:\t# one\n  b:\t \t1\t2\t\n  c: '\t'\t# two\n  d:\t|\n    \tx\n/e: {f:\t3,\tg: 4}\t",
                     "/a/b=1\t2 /a/c=\t /a/d=\tx\n /e/f=3 /e/g=4",
             "{/a: {b: 007}}", "/a/b=007",
-            "{\"/a\": {\"b\": \"http://c\",}} # flow style", "/a/b=http://c",
-            "/a: &a {x: 1, y: 2}\n/b: {y: 3, <<: *a}", "/a/x=1 /a/y=2 /b/x=1 /b/y=3",
+            "---\n{\"/a\": {\"b\": \"http://c\",}} # flow style", "/a/b=http://c",
+            "/a: &a {x: 1, y: 2}\n/b: {y: 3, <<: *a}", "/a/x=1 /a/y=2 /b/y=3 /b/x=1",
             "/a: {<<: [{x: 1}, {x: 2, y: {p: 1}}, {y: {q: 1}}]}", "/a/x=1 /a/y/p=1",
             "/a: {<<: {<<: {x: 1, .: 2}, x: 3}}", "/a=2 /a/x=3",
             "/a: {\"<<\": 1, b: <<}\n/b: {!!str <<: 2}", "/a/<<=1 /a/b=<< /b/<<=2",
-            "---\n---\n/a: 1\n...\n# none\n---\n/b: 2\n/a: 1\n\uFEFF---\n/c: 3\n---\n", "/a=1 /b=2 /c=3",
+            "---\n---\n/a: 1\n...\n# none\n---\n/b: 2\n/a: 1\n---\n/c: 3\n---\n", "/a=1 /b=2 /c=3",
             "/a: !!str null\n/b: !!null ''\n/c: !!binary |\n  aG\n  k=\n/d: !!int 07\n/e: ! ~",
                     "/a=null /b /c=hi /d=07 /e=~",
             "/a/b: 1\n/a: 2", "/a=2 /a/b=1",
@@ -55,9 +63,15 @@ class DescriptionTest {
             "/a: {<<: x}", "requires a mapping",
             "/a: {<<: {}, <<: {}}", "<< occurs twice",
             "/a: 1\n---\n/a: 2", "line 3: /a is described twice, also on line 1",
-            "/a: &x 1\n---\n/b: *x", "line 3: the alias *x",
+            "/a: &x 1\n---\n/b: *x", "line 3: invalid YAML: found undefined alias x",
             "/a: &a {b: *a}", "the alias *a",
-            "/a: 1\n/b: \u001b", "line 2: YAML allows the character U+001B",
+            "/a: &a {<<: *a}", "the alias *a",
+            "/a: &a {<<: [*a]}", "the alias *a",
+            "/a:\n  b:\u00A0\n    c: 1", "has a no-break space",
+            "/a: {[b]: 1}", "a key must be a string",
+            "/\0a\0:\0", "not UTF-8 text; save it as UTF-8",
+            "{\"/a\": {b: 1}}", "must be in double quotes",
+            "/a: 1\n/b: \u001b", "character 11 of the file is U+001B",
             "/a: \"\\UFFFFFFFF\"", "line 1",
             "/a: {.: {acl: open}}", "line 1: 'open' is not an ACL entry",
             "/a: {.: {acls: x}}", "'.' must contain the data",
@@ -105,13 +119,41 @@ class DescriptionTest {
     }
 
     @Test
-    void theLongestPathIsReadAndDeeperNestingRejected() {
+    void nestingIsLimited() {
         for (String name : List.of("\"a\":", "a: ")) {
             String top = "{" + name.replace("a", "/a");
-            assertThat(read(top + ("{" + name).repeat(2_047) + "1" + "}".repeat(2_048)))
-                    .isEqualTo("/a".repeat(2_048) + "=1");
+            assertThat(read(top + ("{" + name).repeat(199) + "1" + "}".repeat(200)))
+                    .isEqualTo("/a".repeat(200) + "=1");
             assertRejected(top + ("{" + name).repeat(100_000), "levels");
         }
+    }
+
+    @Test
+    void jsonInAYamlFileMeansTheSame() {
+        assertThat(Documents.parse(READ.getFirst(), true)).isEqualTo(Documents.parse(READ.getFirst(), false));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void aByteOrderMarkSelectsTheEncoding(String encoding) throws Exception {
+        byte[] file = "\uFEFF/a: grüß\r\n".getBytes(Charset.forName(encoding));
+
+        assertThat(read(Documents.decoded(new ByteArrayInputStream(file)).readAllAsString()))
+                .isEqualTo("/a=grüß");
+    }
+
+    @Test
+    void latin1IsRejected() {
+        InputStream file = new ByteArrayInputStream("/a: grüß".getBytes(ISO_8859_1));
+
+        assertThatThrownBy(() -> Documents.read(file, _ -> {})).isInstanceOf(CharacterCodingException.class);
+    }
+
+    @Test
+    void mergeKeysMayNotFillTheMemory() {
+        String names = IntStream.range(0, 2_000).mapToObj(i -> "n" + i + ": 1").collect(Collectors.joining(", "));
+
+        assertRejected("/a: &a {" + names + "}\n" + "/b: {<<: *a}\n".repeat(2_000), "merge keys copy more than");
     }
 
     @Test

@@ -1,6 +1,6 @@
 package io.grove.migration.file;
 
-import io.grove.api.internal.text.SavedText;
+import io.grove.api.internal.text.NotUtf8Exception;
 import io.grove.cli.document.DocumentException;
 import io.grove.cli.document.Documents;
 import io.grove.command.Command;
@@ -15,7 +15,6 @@ import io.grove.tree.TreeLoader;
 import io.grove.tree.ZnodePath;
 import io.grove.tree.ZnodeTree;
 import java.io.BufferedInputStream;
-import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -77,13 +76,14 @@ public final class ExportFile {
         ExportFile export = new ExportFile();
         BufferedInputStream bytes = new BufferedInputStream(in);
         try {
-            BufferedReader text = SavedText.reader(isCompressed(bytes) ? new GZIPInputStream(bytes) : bytes);
-            Documents.read(text, document -> export.add(ZnodeLine.read(document)));
+            Documents.read(
+                    isCompressed(bytes) ? new GZIPInputStream(bytes) : bytes,
+                    document -> export.add(ZnodeLine.read(document)));
         } catch (EOFException | ZipException | CharacterCodingException e) {
             int line = export.znodes.isEmpty()
                     ? 1
                     : export.znodes.get(export.znodes.size() - 1).line();
-            String what = e instanceof CharacterCodingException ? "is not UTF-8 text" : "is truncated or damaged";
+            String what = e instanceof CharacterCodingException ? NotUtf8Exception.PROBLEM : "is truncated or damaged";
             throw new DocumentException(line, "at or after this line, the file " + what);
         }
         MachineState state = export.state();

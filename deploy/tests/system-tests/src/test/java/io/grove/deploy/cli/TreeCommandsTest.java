@@ -134,7 +134,7 @@ class TreeCommandsTest {
             "/a:\n  - list", "line 2: a znode must be a string with its data",
             "a: b", "line 1: 'a' is not the path of a znode",
             "/a:\n  b: 1\n  b: 2", "line 3: /a/b is described twice",
-            "/a:\n  b:\u00A0\n    c: 1", "line 2 has a no-break space",
+            "/a:\n  b:\u00A0\n    c: 1", "has a no-break space",
             "/a: {..: x}", "'..' is not the name of a znode",
             "/a: 'open", "line 1",
             "", "it is empty",
