@@ -6,11 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.grove.server.testing.KeyForms;
 import io.grove.server.testing.TestAuthority;
 import io.netty.pkitesting.X509Bundle;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.Security;
 import java.util.Arrays;
 import java.util.Map;
+import org.bouncycastle.jce.provider.BouncyCastleProvider;
+import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
+import org.bouncycastle.openssl.jcajce.JcePEMEncryptorBuilder;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,8 +40,7 @@ class KeyFormsTest {
         authority = TestAuthority.of("ca");
         issued = authority.issue("CN=m1");
         pem = authority.write(directory, "m1", issued);
-        password = Files.writeString(
-                directory.resolve("password"), "\uFEFF" + SECRET + " \r\n", StandardCharsets.UTF_16LE);
+        password = Files.writeString(directory.resolve("password"), "\uFEFF" + SECRET + " \r\n");
         wrong = Files.writeString(directory.resolve("wrong"), "barley\n");
     }
 
@@ -95,13 +99,44 @@ class KeyFormsTest {
         assertRejected(new TlsFiles(pem.certificate(), key, null, wrong, null), "is wrong");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"AES-128-CBC", "AES-256-CBC", "DES-EDE3-CBC"})
+    void readsKeysInTheLegacyEncryptionOfOpenSsl(String cipher) throws Exception {
+        StringWriter text = new StringWriter();
+        try (JcaPEMWriter writer = new JcaPEMWriter(text)) {
+            writer.writeObject(
+                    issued.getKeyPair().getPrivate(),
+                    new JcePEMEncryptorBuilder(cipher)
+                            .setProvider(new BouncyCastleProvider())
+                            .build(SECRET.toCharArray()));
+        }
+        Path key = file(text.toString().getBytes(StandardCharsets.UTF_8));
+        Path unknown = file(text.toString().replace(cipher, "ARIA-128-CBC").getBytes(StandardCharsets.UTF_8));
+
+        assertThat(new TlsFiles(pem.certificate(), key, null, password, null)
+                        .read()
+                        .chain())
+                .contains(issued.getCertificate());
+        assertRejected(new TlsFiles(pem.certificate(), key, null, null, null), "needs a password");
+        assertRejected(new TlsFiles(pem.certificate(), key, null, wrong, null), "is wrong");
+        assertRejected(new TlsFiles(pem.certificate(), unknown, null, password, null), "unsupported encryption");
+        assertThat(Security.getProvider(BouncyCastleProvider.PROVIDER_NAME)).isNull();
+    }
+
+    @Test
+    void rejectsAPasswordFileInUtf16() throws Exception {
+        Files.writeString(password, SECRET, StandardCharsets.UTF_16LE);
+
+        assertRejected(new TlsFiles(pem.certificate(), pem.key(), null, password, null), password + " is not UTF-8");
+    }
+
     @Test
     void sortsABundleAndOmitsUnrelatedCertificates() throws Exception {
         String text = issued.getPrivateKeyPEM()
                 + Files.readString(pem.trust())
                 + TestAuthority.of("other").issue("CN=stranger").getCertificatePEM()
                 + issued.getCertificatePathPEM();
-        Path bundle = file(text.getBytes(StandardCharsets.UTF_16LE));
+        Path bundle = file(text.getBytes(StandardCharsets.UTF_8));
 
         assertThat(new TlsFiles(bundle, bundle, null, null, null).read().chain())
                 .containsExactly(issued.getCertificate(), pem.read().trusted().get(0));

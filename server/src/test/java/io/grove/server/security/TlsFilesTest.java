@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grove.server.testing.TestAuthority;
 import io.netty.pkitesting.CertificateBuilder.Algorithm;
 import io.netty.pkitesting.X509Bundle;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -47,15 +48,38 @@ class TlsFilesTest {
                 .satisfies(ca -> assertThat(ca.getSubjectX500Principal()).hasToString("CN=ca"));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void readsFilesWithAByteOrderMark(String encoding) throws Exception {
+    @Test
+    void readsFilesWithAByteOrderMark() throws Exception {
         TlsMaterial before = files.read();
         for (Path file : new Path[] {files.certificate(), files.key(), files.trust()}) {
-            Files.write(file, ("\uFEFF" + Files.readString(file).replace("\n", "\r\n")).getBytes(encoding));
+            Files.writeString(file, "\uFEFF" + Files.readString(file).replace("\n", "\r\n"));
         }
 
         assertThat(files.read()).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16", "UTF-16LE", "UTF-16BE", "ISO-8859-1"})
+    void rejectsPemInAnotherEncoding(String encoding) throws Exception {
+        Files.write(files.key(), ("Schlüssel\n" + Files.readString(files.key())).getBytes(Charset.forName(encoding)));
+
+        problem().startsWith(files.key() + " is neither UTF-8 text").contains("save it as UTF-8");
+    }
+
+    @Test
+    void neverSkipsACertificateThatDoesNotBeginItsLine() throws Exception {
+        String ca = Files.readString(files.trust());
+        Files.writeString(files.trust(), ca.strip() + ca);
+
+        problem().startsWith(files.trust() + " has a PEM block");
+    }
+
+    @Test
+    void skipsACertificateThatIsCommentedOut() throws Exception {
+        String ca = Files.readString(files.trust());
+        Files.writeString(files.trust(), ca.replaceAll("(?m)^", "# ") + ca);
+
+        assertThat(files.read().trusted()).hasSize(1);
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.grove.server.testing;
 
-import io.grove.api.internal.pem.Der;
 import io.netty.pkitesting.X509Bundle;
 import java.io.ByteArrayOutputStream;
 import java.security.KeyStore;
@@ -9,6 +8,10 @@ import java.util.Map;
 import javax.crypto.Cipher;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.ASN1Primitive;
+import org.bouncycastle.asn1.pkcs.EncryptedPrivateKeyInfo;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 
 /** Keys and certificates in other forms than plain PEM. */
 public final class KeyForms {
@@ -48,7 +51,9 @@ public final class KeyForms {
                 SecretKeyFactory.getInstance(method).generateSecret(new PBEKeySpec(password.toCharArray())));
         byte[] data = cipher.doFinal(own.getKeyPair().getPrivate().getEncoded());
         String identifier = method.contains("Hmac") ? "1.2.840.113549.1.5.13" : "1.2.840.113549.1.12.1.3";
-        return Der.sequence(
-                Der.sequence(Der.identifier(identifier), cipher.getParameters().getEncoded()), Der.octets(data));
+        AlgorithmIdentifier algorithm = new AlgorithmIdentifier(
+                new ASN1ObjectIdentifier(identifier),
+                ASN1Primitive.fromByteArray(cipher.getParameters().getEncoded()));
+        return new EncryptedPrivateKeyInfo(algorithm, data).getEncoded();
     }
 }

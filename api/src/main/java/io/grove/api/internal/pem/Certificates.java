@@ -7,6 +7,8 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
+import org.bouncycastle.openssl.PEMParser;
+import org.bouncycastle.util.io.pem.PemObject;
 
 /** Reads certificates in PEM or DER, individually or in PKCS #7 bundles. */
 final class Certificates {
@@ -16,13 +18,7 @@ final class Certificates {
 
     /** Whether the content appears to contain certificates. */
     static boolean areIn(Content content) {
-        return !content.blocks(LABELS).isEmpty()
-                || Element.isSequenceOf(content.bytes(), Element.SEQUENCE, Element.SEQUENCE)
-                || isBundle(content.bytes());
-    }
-
-    private static boolean isBundle(byte[] der) {
-        return Element.isSequenceOf(der, Element.IDENTIFIER);
+        return !content.blocks(LABELS).isEmpty();
     }
 
     /** Returns the certificates in file order; never empty. */
@@ -30,19 +26,15 @@ final class Certificates {
         List<X509Certificate> found = new ArrayList<>();
         try {
             CertificateFactory factory = CertificateFactory.getInstance("X.509");
-            for (Content.Block block : content.blocks(LABELS)) {
-                byte[] der = block.bytes();
-                InputStream in = new ByteArrayInputStream(der);
+            for (PemObject block : content.blocks(LABELS)) {
+                InputStream in = new ByteArrayInputStream(block.getContent());
                 // In OpenSSL's TRUSTED CERTIFICATE format, trust settings follow the certificate.
-                (isBundle(der) ? factory.generateCertificates(in) : List.of(factory.generateCertificate(in)))
-                        .forEach(certificate -> found.add((X509Certificate) certificate));
-            }
-            if (found.isEmpty()) {
-                factory.generateCertificates(new ByteArrayInputStream(content.bytes()))
+                boolean hasSettings = block.getType().equals(PEMParser.TYPE_TRUSTED_CERTIFICATE);
+                (hasSettings ? List.of(factory.generateCertificate(in)) : factory.generateCertificates(in))
                         .forEach(certificate -> found.add((X509Certificate) certificate));
             }
         } catch (CertificateException | IllegalArgumentException e) {
-            throw none(content, areIn(content) ? "one is damaged (" + e.getMessage() + ")" : instead(content));
+            throw none(content, "one is damaged (" + e.getMessage() + ")");
         }
         if (found.isEmpty()) {
             throw none(content, instead(content));

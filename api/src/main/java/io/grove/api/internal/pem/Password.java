@@ -1,5 +1,8 @@
 package io.grove.api.internal.pem;
 
+import io.grove.api.internal.text.NotUtf8Exception;
+import io.grove.api.internal.text.SavedText;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -24,9 +27,14 @@ public final class Password {
 
     /** The password in the first line of a file; {@link #none} without a file. */
     public static Password read(@Nullable Path file, String remedy) throws PemException {
-        return file == null
-                ? none(remedy)
-                : new Password(file, Content.read(file).text(), remedy);
+        if (file == null) {
+            return none(remedy);
+        }
+        try {
+            return new Password(file, SavedText.of(Content.bytesOf(file)), remedy);
+        } catch (IOException e) {
+            throw new PemException(file + " " + NotUtf8Exception.PROBLEM, e);
+        }
     }
 
     /** A password from a settings file. Error messages name that file. */
@@ -34,7 +42,8 @@ public final class Password {
         return new Password(origin, text, "");
     }
 
-    @Nullable Path file() {
+    @Nullable
+    Path file() {
         return file;
     }
 

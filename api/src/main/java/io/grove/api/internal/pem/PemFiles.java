@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The only reader of certificate and private key files. Detects the format from the content: PEM in any encoding, with
+ * The only reader of certificate and private key files. Detects the format from the content: PEM in UTF-8, with
  * any surrounding text and any block order; DER; PKCS #7; or a PKCS #12 or JKS key store.
  */
 public final class PemFiles {

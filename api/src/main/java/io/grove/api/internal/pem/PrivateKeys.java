@@ -1,10 +1,9 @@
 package io.grove.api.internal.pem;
 
-import java.math.BigInteger;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
-import java.security.NoSuchAlgorithmException;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
@@ -17,6 +16,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.bouncycastle.asn1.ASN1InputStream;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.util.io.pem.PemObject;
 
 /** The private keys in a file. Some formats omit the key algorithm, so it is taken from a certificate. */
 final class PrivateKeys {
@@ -34,15 +39,9 @@ final class PrivateKeys {
         this.keys = keys;
     }
 
-    /** Whether the content has a key in PEM or DER. In DER, a key begins with its version unless it is encrypted. */
+    /** Whether the content has a key in PEM or DER. */
     static boolean areIn(Content content) {
-        return !content.blocks(LABELS).isEmpty()
-                || Element.isSequenceOf(content.bytes(), Element.INTEGER)
-                || isEncrypted(content.bytes());
-    }
-
-    private static boolean isEncrypted(byte[] der) {
-        return Element.isSequenceOf(der, Element.SEQUENCE, Element.OCTETS);
+        return !content.blocks(LABELS).isEmpty();
     }
 
     /** Reads the keys; fails unless there is at least one. */
@@ -61,20 +60,16 @@ final class PrivateKeys {
         }
         List<String> candidates = password.candidates();
         try {
-            List<Content.Block> blocks = content.blocks(LABELS);
-            for (Content.Block block : blocks) {
-                plain(block.bytes(), block.encryption(), candidates).ifPresent(keys::add);
+            for (PemObject block : content.blocks(LABELS)) {
+                plain(block, candidates).ifPresent(keys::add);
             }
-            if (blocks.isEmpty()) {
-                plain(content.bytes(), "", candidates).ifPresent(keys::add);
-            }
-        } catch (NoSuchAlgorithmException e) {
+        } catch (OperatorCreationException e) {
             throw new PemException(
                     file
                             + " contains a key with an unsupported encryption method; convert it with 'openssl pkcs8"
                             + " -topk8 -v2 aes256'",
                     e);
-        } catch (GeneralSecurityException | IllegalArgumentException e) {
+        } catch (IOException | RuntimeException e) {
             throw new PemException(file + " contains a damaged private key", e);
         }
         if (keys.isEmpty()) {
@@ -83,14 +78,16 @@ final class PrivateKeys {
         return new PrivateKeys(file, keys, List.of());
     }
 
-    private static Optional<byte[]> plain(byte[] key, String encryption, List<String> passwords)
-            throws GeneralSecurityException {
-        if (encryption.isEmpty() && !isEncrypted(key)) {
-            return Optional.of(new Element(key).encoded());
+    private static Optional<byte[]> plain(PemObject key, List<String> passwords)
+            throws IOException, OperatorCreationException {
+        if (!key.getType().equals(EncryptedKey.LABEL) && key.getHeaders().isEmpty()) {
+            try (ASN1InputStream in = new ASN1InputStream(key.getContent())) {
+                return Optional.of(in.readObject().getEncoded());
+            }
         }
         Optional<byte[]> plain = Optional.empty();
         for (int i = 0; i < passwords.size() && plain.isEmpty(); i++) {
-            plain = EncryptedKey.decrypt(key, encryption, passwords.get(i));
+            plain = EncryptedKey.decrypt(key, passwords.get(i));
         }
         return plain;
     }
@@ -109,11 +106,12 @@ final class PrivateKeys {
     }
 
     private Optional<PrivateKey> keyOf(PublicKey publicKey) throws PemException {
-        byte[] kind = new Element(publicKey.getEncoded()).part(0).encoded();
+        AlgorithmIdentifier kind =
+                SubjectPublicKeyInfo.getInstance(publicKey.getEncoded()).getAlgorithm();
         try {
             for (byte[] key : keys) {
                 // Java reads only PKCS #8, which wraps a bare PKCS #1 or SEC 1 key together with its algorithm.
-                byte[] wrapped = Der.sequence(Der.integer(BigInteger.ZERO), kind, Der.octets(key));
+                byte[] wrapped = new PrivateKeyInfo(kind, key).getEncoded();
                 Optional<PrivateKey> found = decoded(key, publicKey);
                 found = found.isPresent() ? found : decoded(wrapped, publicKey);
                 if (found.isPresent() && isPair(found.get(), publicKey)) {
@@ -121,7 +119,7 @@ final class PrivateKeys {
                 }
             }
             return Optional.empty();
-        } catch (GeneralSecurityException e) {
+        } catch (GeneralSecurityException | IOException e) {
             throw new PemException(
                     file + " can't be used with a certificate for " + publicKey.getAlgorithm() + ": " + e.getMessage(),
                     e);

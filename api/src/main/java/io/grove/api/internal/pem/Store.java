@@ -2,7 +2,6 @@ package io.grove.api.internal.pem;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.NoSuchAlgorithmException;
@@ -17,26 +16,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A key store or trust store in PKCS #12, JKS or JCEKS. The type is detected from the content, not the file name. */
-record Store(Content content, String type, Password password) {
-    /** The key store in this content; empty if the content is not a key store. */
-    static Optional<Store> of(Content content, Password password) {
-        return Optional.ofNullable(type(content.bytes())).map(type -> new Store(content, type, password));
-    }
+/** A key store or trust store in PKCS #12 or JKS. */
+record Store(Content content, Password password) {
+    private static final String WHAT = "is a key store";
 
-    private static @Nullable String type(byte[] bytes) {
-        if (bytes.length < 12) {
-            return null;
-        }
-        ByteBuffer head = ByteBuffer.wrap(bytes);
-        // The offset of the version field. A PKCS #12 file is an ASN.1 sequence, perhaps of indefinite length, that
-        // begins with the version 3 and a further sequence.
-        int version = 2 + (bytes[1] < 0 ? Math.min(4, bytes[1] & 0x7F) : 0);
-        return switch (head.getInt(0)) {
-            case 0xFEEDFEED -> "JKS";
-            case 0xCECECECE -> "JCEKS";
-            default -> bytes[0] == Element.SEQUENCE && head.getInt(version) == 0x02010330 ? "PKCS12" : null;
-        };
+    /** The key store in this content; empty if the content is PEM, DER or other text. */
+    static Optional<Store> of(Content content, Password password) {
+        return content.isStore() ? Optional.of(new Store(content, password)) : Optional.empty();
     }
 
     /**
@@ -112,7 +98,7 @@ record Store(Content content, String type, Password password) {
             }
         }
         throw password.file() == null
-                ? password.rejection(content.file(), what())
+                ? password.rejection(content.file(), WHAT)
                 : problem("whose key '" + alias + "' cannot be opened with the password in " + password.file()
                         + ": if the key has a separate password, change it to the store's password with"
                         + " 'keytool -keypasswd'");
@@ -136,12 +122,7 @@ record Store(Content content, String type, Password password) {
                 return store.get();
             }
         }
-        if (type.equals("PKCS12") && candidates.get(0).chars().anyMatch(letter -> letter > '~')) {
-            throw problem("that cannot be opened with the password in " + password.file()
-                    + ": the password is wrong, or this JVM accepts only ASCII passwords; 'openssl pkcs12"
-                    + " -nodes' converts the store to PEM");
-        }
-        throw password.rejection(content.file(), what());
+        throw password.rejection(content.file(), WHAT);
     }
 
     private static boolean hasCertificate(KeyStore store) throws GeneralSecurityException {
@@ -155,7 +136,8 @@ record Store(Content content, String type, Password password) {
 
     /** Loads the store with this password; empty if the password is wrong. */
     private Optional<KeyStore> load(char @Nullable [] candidate) throws GeneralSecurityException, PemException {
-        KeyStore store = KeyStore.getInstance(type);
+        // This type also reads JKS. KeyStore.getInstance(File, char[]) would open the file again for each password.
+        KeyStore store = KeyStore.getInstance("PKCS12");
         try {
             store.load(new ByteArrayInputStream(content.bytes()), candidate);
             return Optional.of(store);
@@ -169,18 +151,14 @@ record Store(Content content, String type, Password password) {
         }
     }
 
-    private String what() {
-        return "is a key store in " + type.replace("PKCS12", "PKCS #12");
-    }
-
     private PemException problem(String rest) {
-        return new PemException(content.file() + " " + what() + " " + rest, null);
+        return new PemException(content.file() + " " + WHAT + " " + rest, null);
     }
 
     private PemException unreadable(Exception cause) {
         return new PemException(
-                content.file() + " " + what() + " that is truncated, damaged or of a type that Java cannot read ("
-                        + cause + ")",
+                content.file() + " is neither UTF-8 text nor a DER, PKCS #12 or JKS file that Java can read: if it is"
+                        + " PEM, save it as UTF-8; otherwise it is truncated, damaged or of another type",
                 cause);
     }
 }

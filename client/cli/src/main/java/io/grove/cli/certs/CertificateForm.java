@@ -1,26 +1,36 @@
 package io.grove.cli.certs;
 
-import io.grove.api.internal.pem.Der;
-import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.SecureRandom;
-import java.security.Signature;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
+import java.util.Date;
 import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
+import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
+import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.ContentSigner;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of a certificate (RFC 5280) before it is signed. Java can read and verify certificates, but its tool for
- * creating them, {@code keytool}, rejects host names with underscores and needs one process per certificate.
+ * The content of a certificate (RFC 5280) before it is signed.
  * @param holder the certificate's subject and hosts
  * @param isAuthority whether it is a CA certificate
  * @param key the holder's public key
@@ -29,11 +39,6 @@ import org.jspecify.annotations.Nullable;
  */
 record CertificateForm(Holder holder, boolean isAuthority, PublicKey key, Instant begin, Instant end) {
     private static final int SERIAL_BITS = 127;
-    private static final int KEY_ID_BYTES = 20;
-    private static final String KEY_ID = "2.5.29.14";
-    private static final byte[] ECDSA_WITH_SHA256 = Der.sequence(Der.identifier("1.2.840.10045.4.3.2"));
-    private static final byte[] FOR_SERVERS = Der.identifier("1.3.6.1.5.5.7.3.1");
-    private static final byte[] FOR_CLIENTS = Der.identifier("1.3.6.1.5.5.7.3.2");
 
     /**
      * Signs the certificate.
@@ -42,61 +47,51 @@ record CertificateForm(Holder holder, boolean isAuthority, PublicKey key, Instan
      */
     X509Certificate signed(@Nullable X509Certificate issuer, PrivateKey issuerKey) throws GeneralSecurityException {
         X500Principal issuerName = issuer == null ? holder.subject() : issuer.getSubjectX500Principal();
-        byte[] content = Der.sequence(
-                Der.tagged(0xa0, Der.integer(BigInteger.TWO)),
-                Der.integer(new BigInteger(SERIAL_BITS, new SecureRandom()).setBit(0)),
-                ECDSA_WITH_SHA256,
-                issuerName.getEncoded(),
-                Der.sequence(Der.time(begin), Der.time(end)),
-                holder.subject().getEncoded(),
-                key.getEncoded(),
-                Der.tagged(0xa3, Der.sequence(extensions(issuer).toArray(byte[][]::new))));
-        Signature signature = Signature.getInstance("SHA256withECDSA");
-        signature.initSign(issuerKey);
-        signature.update(content);
-        byte[] whole = Der.sequence(content, ECDSA_WITH_SHA256, Der.bits(0, signature.sign()));
-        X509Certificate certificate = (X509Certificate)
-                CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(whole));
-        certificate.verify(issuer == null ? key : issuer.getPublicKey());
-        return certificate;
+        BigInteger serial = new BigInteger(SERIAL_BITS, new SecureRandom()).setBit(0);
+        X509v3CertificateBuilder builder = new JcaX509v3CertificateBuilder(
+                issuerName, serial, Date.from(begin), Date.from(end), holder.subject(), key);
+        try {
+            addKeyIds(builder, issuer);
+            addUses(builder);
+            ContentSigner signer = new JcaContentSignerBuilder("SHA256withECDSA").build(issuerKey);
+            X509Certificate certificate = new JcaX509CertificateConverter().getCertificate(builder.build(signer));
+            certificate.verify(issuer == null ? key : issuer.getPublicKey());
+            return certificate;
+        } catch (IOException | OperatorCreationException e) {
+            throw new GeneralSecurityException(e);
+        }
     }
 
-    private List<byte[]> extensions(@Nullable X509Certificate issuer) throws GeneralSecurityException {
-        List<byte[]> extensions = new ArrayList<>();
-        extensions.add(extension(KEY_ID, Der.octets(keyId())));
-        byte[] issuerKeyId = issuer == null ? null : issuer.getExtensionValue(KEY_ID);
-        if (issuerKeyId != null) {
-            // Strips the headers of the two enclosing octet strings.
-            byte[] bare = Arrays.copyOfRange(issuerKeyId, 4, issuerKeyId.length);
-            extensions.add(extension("2.5.29.35", Der.sequence(Der.tagged(0x80, bare))));
+    /** Identifies the keys, so that a certificate's issuer can be found among several CAs. */
+    private void addKeyIds(X509v3CertificateBuilder builder, @Nullable X509Certificate issuer)
+            throws GeneralSecurityException, IOException {
+        builder.addExtension(
+                Extension.subjectKeyIdentifier, false, new JcaX509ExtensionUtils().createSubjectKeyIdentifier(key));
+        SubjectKeyIdentifier ofIssuer = issuer == null
+                ? null
+                : SubjectKeyIdentifier.fromExtensions(new JcaX509CertificateHolder(issuer).getExtensions());
+        if (ofIssuer != null) {
+            builder.addExtension(
+                    Extension.authorityKeyIdentifier, false, new AuthorityKeyIdentifier(ofIssuer.getKeyIdentifier()));
         }
+    }
+
+    private void addUses(X509v3CertificateBuilder builder) throws IOException {
+        builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(isAuthority));
         if (isAuthority) {
-            extensions.add(critical("2.5.29.19", Der.sequence(Der.yes())));
-            extensions.add(critical("2.5.29.15", Der.bits(1, (byte) 0b0000_0110))); // Key usage: signing certificates.
-            return extensions;
+            builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
+            return;
         }
-        extensions.add(critical("2.5.29.19", Der.sequence()));
-        extensions.add(critical("2.5.29.15", Der.bits(7, (byte) 0b1000_0000))); // Key usage: signing TLS handshakes.
+        builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
         if (holder.isMember()) {
-            byte[][] hosts = holder.hosts().stream().map(Host::encoded).toArray(byte[][]::new);
-            extensions.add(extension("2.5.29.37", Der.sequence(FOR_SERVERS, FOR_CLIENTS)));
-            extensions.add(extension("2.5.29.17", Der.sequence(hosts)));
+            KeyPurposeId[] purposes = {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth};
+            GeneralName[] hosts =
+                    holder.hosts().stream().map(Host::alternativeName).toArray(GeneralName[]::new);
+            builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
+            builder.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(hosts));
         } else {
-            extensions.add(extension("2.5.29.37", Der.sequence(FOR_CLIENTS)));
+            builder.addExtension(
+                    Extension.extendedKeyUsage, false, new ExtendedKeyUsage(KeyPurposeId.id_kp_clientAuth));
         }
-        return extensions;
-    }
-
-    /** Identifies the key, so that a certificate's issuer can be found among several CAs. */
-    private byte[] keyId() throws GeneralSecurityException {
-        return Arrays.copyOf(MessageDigest.getInstance("SHA-256").digest(key.getEncoded()), KEY_ID_BYTES);
-    }
-
-    private static byte[] extension(String id, byte[] value) {
-        return Der.sequence(Der.identifier(id), Der.octets(value));
-    }
-
-    private static byte[] critical(String id, byte[] value) {
-        return Der.sequence(Der.identifier(id), Der.yes(), Der.octets(value));
     }
 }

@@ -1,12 +1,12 @@
 package io.grove.cli.certs;
 
-import io.grove.api.internal.pem.Der;
 import io.grove.cli.certs.CertsException.Reason;
 import java.net.IDN;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
+import org.bouncycastle.asn1.DEROctetString;
+import org.bouncycastle.asn1.x509.GeneralName;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,11 +62,11 @@ public record Host(String text) {
         }
     }
 
-    /** Encodes the host as a subject alternative name. */
-    byte[] encoded() {
+    /** The host as a subject alternative name. */
+    GeneralName alternativeName() {
         InetAddress address = address(text);
         return address == null
-                ? Der.tagged(0x82, text.getBytes(StandardCharsets.US_ASCII))
-                : Der.tagged(0x87, address.getAddress());
+                ? new GeneralName(GeneralName.dNSName, text)
+                : new GeneralName(GeneralName.iPAddress, new DEROctetString(address.getAddress()));
     }
 }

@@ -5,18 +5,21 @@ import io.grove.api.internal.pem.Password;
 import io.grove.api.internal.pem.PemException;
 import io.grove.api.internal.pem.PemFiles;
 import io.grove.cli.certs.CertsException.Reason;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import org.bouncycastle.util.io.pem.PemObject;
+import org.bouncycastle.util.io.pem.PemWriter;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes certificates and keys in PEM, the format that members, clients and other tools read. */
 final class Pem {
-    private static final int LINE = 64;
     private static final String OTHER_KEY = " does not hold the key of the certificate beside it";
     private static final Password NONE = Password.none("'openssl pkey' and 'openssl pkcs12 -nodes' remove it");
 
@@ -39,8 +42,13 @@ final class Pem {
     }
 
     private static String block(String what, byte[] content) {
-        String text = Base64.getMimeEncoder(LINE, new byte[] {'\n'}).encodeToString(content);
-        return "-----BEGIN " + what + "-----\n" + text + "\n-----END " + what + "-----\n";
+        StringWriter text = new StringWriter();
+        try (PemWriter writer = new PemWriter(text)) {
+            writer.writeObject(new PemObject(what, content));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return text.toString();
     }
 
     /** The certificates in a file, at least one. */

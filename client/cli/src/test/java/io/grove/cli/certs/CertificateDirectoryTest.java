@@ -209,7 +209,7 @@ class CertificateDirectoryTest {
         Files.copy(other.key("ca"), directory.key("ca"), StandardCopyOption.REPLACE_EXISTING);
         assertRejected(Reason.UNUSABLE, "ca.key does not hold the key", () -> directory.renew("m1", 90));
         Files.writeString(directory.key("ca"), "-----BEGIN EC PRIVATE KEY-----");
-        assertRejected(Reason.UNUSABLE, "does not contain a private key", () -> directory.renew("m1", 90));
+        assertRejected(Reason.UNUSABLE, "ca.key has a PEM block that is truncated", () -> directory.renew("m1", 90));
         Files.writeString(directory.certificate("ca"), "nonsense");
         assertRejected(Reason.UNUSABLE, "ca.crt does not contain certificates", () -> directory.renew("m1", 90));
         Files.delete(directory.certificate("ca"));

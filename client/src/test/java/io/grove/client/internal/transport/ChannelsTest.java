@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.client.ClientTls;
 import io.grove.client.fake.CertificateDirectory;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -34,7 +33,7 @@ class ChannelsTest {
         Path both = directory.resolve("both.pem");
         String text = Files.readString(certificates.key("client")) + "Bag Attributes\n"
                 + Files.readString(certificates.certificate("client"));
-        Files.writeString(both, text, StandardCharsets.UTF_16);
+        Files.writeString(both, "\uFEFF" + text);
 
         assertThat(new Channels(ClientTls.trusting(both).showing(both, both)).present())
                 .isNotNull();
