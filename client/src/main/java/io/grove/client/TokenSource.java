@@ -3,7 +3,6 @@ package io.grove.client;
 import io.grove.api.internal.text.SavedText;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -50,8 +49,6 @@ public interface TokenSource {
             throw new IOException("can't read " + file + ": there is no such file", e);
         } catch (AccessDeniedException e) {
             throw new IOException("can't read " + file + ": permission denied", e);
-        } catch (CharacterCodingException e) {
-            throw new IOException("can't read " + file + ": it is not text", e);
         } catch (IOException e) {
             throw new IOException("can't read " + file + ": " + e.getMessage(), e);
         }

@@ -1,5 +1,6 @@
 package io.grove.cli;
 
+import io.grove.api.internal.text.NotUtf8Exception;
 import io.grove.api.internal.text.SavedText;
 import io.grove.client.TokenSource;
 import io.grove.client.internal.transport.TokenText;
@@ -67,7 +68,9 @@ final class TokenCommand implements TokenSource {
             if (process.waitFor() != 0) {
                 throw new IOException("the token command exited with code " + process.exitValue());
             }
-            return SavedText.orLatin1(printed);
+            return SavedText.of(printed);
+        } catch (NotUtf8Exception e) {
+            throw new IOException("the output of the token command is not UTF-8 text", e);
         } finally {
             kill(process);
             Runtime.getRuntime().removeShutdownHook(atExit);

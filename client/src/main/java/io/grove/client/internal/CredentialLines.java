@@ -4,7 +4,6 @@ import io.grove.api.internal.text.SavedText;
 import io.grove.client.Credential;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -55,8 +54,6 @@ public final class CredentialLines {
                 throw new IOException("it is larger than 1 MiB");
             }
             return SavedText.of(bytes);
-        } catch (CharacterCodingException e) {
-            throw new IllegalArgumentException(file + " is not UTF-8 text", e);
         } catch (IOException e) {
             throw new IllegalArgumentException("cannot read credentials from " + file + ": " + SavedText.fault(e), e);
         }

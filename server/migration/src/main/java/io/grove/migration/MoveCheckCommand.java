@@ -1,6 +1,5 @@
 package io.grove.migration;
 
-import io.grove.api.internal.text.SavedText;
 import io.grove.cli.BaseCommand;
 import io.grove.cli.GroveCli;
 import io.grove.cli.OutputOptions;
@@ -27,6 +26,7 @@ import io.grove.server.sasl.Mechanisms;
 import io.grove.server.sasl.SaslSetupException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -183,7 +183,7 @@ public final class MoveCheckCommand extends BaseCommand {
             return "";
         }
         try (InputStream in = Files.newInputStream(id)) {
-            return SavedText.orLatin1(in.readNBytes(ID_BYTES_MAX)).strip();
+            return new String(in.readNBytes(ID_BYTES_MAX), StandardCharsets.ISO_8859_1).strip();
         }
     }
 
@@ -207,7 +207,7 @@ public final class MoveCheckCommand extends BaseCommand {
     /** Reads the settings and the JAAS file as a member does. */
     private static void tryOut(MoveAdvice advice, long heapBytes) {
         try {
-            Mechanisms unused = Mechanisms.read(
+            var _ = Mechanisms.read(
                     ConfigLoader.load(advice.flags(), Map.of(), heapBytes).config());
         } catch (ConfigException e) {
             e.problems().forEach(problem -> advice.decide("a member would not start: " + problem));

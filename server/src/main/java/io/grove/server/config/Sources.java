@@ -3,7 +3,6 @@ package io.grove.server.config;
 import io.grove.api.internal.text.SavedText;
 import io.grove.api.internal.text.Spelling;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -111,9 +110,6 @@ final class Sources {
         } catch (NoSuchFileException e) {
             values.problem("config=" + file + " is not allowed; allowed: a file that exists; from: --config or "
                     + FILE_VARIABLE);
-        } catch (CharacterCodingException e) {
-            values.problem(
-                    "config=" + file + " is not allowed; allowed: a file in UTF-8; from: --config or " + FILE_VARIABLE);
         } catch (IOException e) {
             values.problem("config=" + file + " can't be read: " + e.getMessage());
         }

@@ -1,6 +1,7 @@
 package io.grove.server.token;
 
 import com.nimbusds.jose.util.JSONObjectUtils;
+import io.grove.api.internal.text.NotUtf8Exception;
 import io.grove.api.internal.text.SavedText;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,7 +29,9 @@ final class Documents {
             if (bytes.length > KeySource.BYTES_MAX) {
                 throw new IOException(file + " has more than " + KeySource.BYTES_MAX + " bytes");
             }
-            return SavedText.orLatin1(bytes);
+            return SavedText.of(bytes);
+        } catch (NotUtf8Exception e) {
+            throw new IOException(file + " " + NotUtf8Exception.PROBLEM, e);
         } catch (NoSuchFileException e) {
             throw new IOException(file + " does not exist", e);
         } catch (AccessDeniedException e) {

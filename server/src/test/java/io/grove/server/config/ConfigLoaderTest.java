@@ -70,9 +70,8 @@ class ConfigLoaderTest {
     }
 
     /** The file has a byte order mark, Windows line endings, spaces and uppercase letters. */
-    @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void aFileIsReadAsEditorsWriteIt(String encoding) throws Exception {
+    @Test
+    void aFileIsReadAsEditorsWriteIt() throws Exception {
         String text = String.join(
                 "\r\n",
                 "\uFEFF# Grove",
@@ -82,7 +81,7 @@ class ConfigLoaderTest {
                 "bootstrap=FALSE",
                 "zookeeper.words = ruok, mntr, STAT",
                 "data.bytes.max=2 mib");
-        Path file = Files.write(directory.resolve("grove.conf"), text.getBytes(encoding));
+        Path file = Files.writeString(directory.resolve("grove.conf"), text);
 
         GroveConfig config = load(with("--config=" + file), Map.of());
 
@@ -126,7 +125,7 @@ class ConfigLoaderTest {
         assertThat(problems(List.of("--config=" + file), Map.of()))
                 .singleElement()
                 .asString()
-                .contains("a file in UTF-8");
+                .contains(file.toString(), "not UTF-8 text; save it as UTF-8");
     }
 
     @Test

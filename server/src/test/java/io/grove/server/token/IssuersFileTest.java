@@ -18,10 +18,17 @@ class IssuersFileTest {
     Path directory;
 
     @Test
-    void readsUtf16WithAByteOrderMarkAndCrlf() throws Exception {
+    void rejectsUtf16() throws Exception {
+        Path file = Files.writeString(directory.resolve("issuers"), "sso.audience=grove", StandardCharsets.UTF_16LE);
+
+        assertThatThrownBy(() -> IssuersFile.read(file)).hasMessageContaining(file + " is not UTF-8 text");
+    }
+
+    @Test
+    void readsAByteOrderMarkAndCrlf() throws Exception {
         String text = "\uFEFF# People\r\n\r\nsso.eu.issuer = https\\://sso.invalid/ \r\nsso.eu.audience: grove\r\n"
                 + "sso.eu.groups.claim=roles";
-        Path file = Files.writeString(directory.resolve("issuers"), text, StandardCharsets.UTF_16LE);
+        Path file = Files.writeString(directory.resolve("issuers"), text);
 
         assertThat(IssuersFile.read(file)).singleElement().satisfies(issuer -> {
             assertThat(List.of(issuer.name(), issuer.audience(), issuer.subjectClaim(), issuer.groupsClaim()))

@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.grove.api.internal.text.HomeDirectory;
+import io.grove.api.internal.text.NotUtf8Exception;
 import io.grove.api.internal.text.SavedText;
 import io.grove.cli.file.NewFile;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -64,8 +64,8 @@ public record ContextFile(Path path) {
         }
         try {
             return new ContextLines(path, SavedText.of(Files.readAllBytes(path)));
-        } catch (CharacterCodingException e) {
-            throw new ContextException(path + " is damaged: it is not UTF-8 text");
+        } catch (NotUtf8Exception _) {
+            throw new ContextException(path + " is damaged: it " + NotUtf8Exception.PROBLEM);
         } catch (NoSuchFileException e) {
             throw new ContextException("cannot read " + path + ": it is a link to a file that does not exist");
         } catch (IOException e) {
@@ -84,7 +84,7 @@ public record ContextFile(Path path) {
             Files.createDirectories(directory);
             try (FileChannel lock = FileChannel.open(
                     directory.resolve("contexts.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-                var unused = lock.lock();
+                var _ = lock.lock();
                 ContextLines lines = lines();
                 Contexts after = lines.check(change.apply(lines.contexts()));
                 String text = text(after);

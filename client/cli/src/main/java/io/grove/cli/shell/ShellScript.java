@@ -1,5 +1,6 @@
 package io.grove.cli.shell;
 
+import io.grove.api.internal.text.NotUtf8Exception;
 import io.grove.api.internal.text.SavedText;
 import io.grove.cli.GroveCli;
 import io.grove.cli.Output;
@@ -7,7 +8,6 @@ import io.grove.cli.OutputFormat;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.CharacterCodingException;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -59,8 +59,8 @@ final class ShellScript {
                 code = output.isReaderGone() ? GroveCli.READER_GONE : execute(line, lines);
             }
             return code;
-        } catch (CharacterCodingException e) {
-            Output.say(commands.getErr(), "grove: the commands are not UTF-8 text");
+        } catch (NotUtf8Exception _) {
+            Output.say(commands.getErr(), "grove: the script " + NotUtf8Exception.PROBLEM);
             return GroveCli.USAGE;
         }
     }

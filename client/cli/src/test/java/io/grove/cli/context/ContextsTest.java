@@ -3,7 +3,6 @@ package io.grove.cli.context;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,11 +53,11 @@ class ContextsTest {
     @Test
     void theFileIsReadAsEditorsWriteIt() throws Exception {
         String text = "\uFEFFcurrent=test.eu\r\ntest.eu.servers=t:1\r\n";
-        for (Charset encoding : new Charset[] {StandardCharsets.UTF_8, StandardCharsets.UTF_16LE}) {
-            Files.write(directory.resolve("grove/contexts.properties"), text.getBytes(encoding));
+        Path path = Files.writeString(directory.resolve("grove/contexts.properties"), text);
+        assertThat(file.read().current()).isEqualTo("test.eu");
 
-            assertThat(file.read().current()).isEqualTo("test.eu");
-        }
+        Files.writeString(path, text, StandardCharsets.UTF_16LE);
+        assertThatThrownBy(file::read).hasMessage(path + " is damaged: it is not UTF-8 text; save it as UTF-8");
     }
 
     @Test

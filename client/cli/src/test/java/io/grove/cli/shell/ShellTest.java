@@ -14,7 +14,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jline.terminal.Terminal;
@@ -85,16 +84,16 @@ class ShellTest {
         assertThat(out.toString()).startsWith("grove: there is no command 'dance' (see 'help')");
     }
 
-    /** Covers input as written by editors, PowerShell, {@code printf} and pipes. */
+    /** Covers input as written by editors, {@code printf} and pipes. */
     @Test
     void commandsOfAFileAreReadAsTheyStand() throws Exception {
         String text = "# comment\r\ncreate /s \"a\tb\"\r\n\r\nget /s";
 
-        for (Charset encoding : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
-            assertThat(script("\uFEFF".concat(text).getBytes(encoding))).isZero();
-            assertThat(out).hasToString(String.format("/s%na\tb%n"));
-            assertThat(script("rm /s".getBytes(StandardCharsets.UTF_8))).isZero();
-        }
+        assertThat(script("\uFEFF".concat(text).getBytes(StandardCharsets.UTF_8)))
+                .isZero();
+        assertThat(out).hasToString(String.format("/s%na\tb%n"));
+        assertThat(script(text.getBytes(StandardCharsets.UTF_16LE))).isEqualTo(2);
+        assertThat(err.toString()).contains("save it as UTF-8");
         assertThat(script("create /latin \u00fc".getBytes(StandardCharsets.ISO_8859_1)))
                 .isEqualTo(2);
         assertThat(script("exit\nls /none".getBytes(StandardCharsets.UTF_8))).isZero();

@@ -1,6 +1,5 @@
 package io.grove.client.spring;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -191,7 +190,7 @@ class SettingsTest {
     @Test
     void everySettingReachesTheClient() throws Exception {
         Path token = Files.writeString(directory.resolve("token"), "a.b.c");
-        Path secret = Files.writeString(directory.resolve("billing.auth"), "digest:billing:grove-secret-x\r\n", UTF_16);
+        Path secret = Files.writeString(directory.resolve("billing.auth"), "digest:billing:grove-secret-x\r\n");
         applications.variables.put("GROVE_SESSION_TIMEOUT", "1m");
 
         ClientConfig config = config(

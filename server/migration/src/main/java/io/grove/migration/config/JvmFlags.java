@@ -1,8 +1,8 @@
 package io.grove.migration.config;
 
-import io.grove.api.internal.text.SavedText;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -74,7 +74,8 @@ public record JvmFlags(Map<String, String> properties, Set<String> names, List<S
             if (bytes.length > BYTES_MAX) {
                 throw new IOException(file + " has more than " + BYTES_MAX + " bytes");
             }
-            return SavedText.orLatin1(bytes).replace("\r\n", "\n");
+            // As in a shell, a comment in another encoding is no error.
+            return new String(bytes, StandardCharsets.UTF_8).replace("\r\n", "\n");
         }
     }
 

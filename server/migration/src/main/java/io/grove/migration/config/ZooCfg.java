@@ -1,9 +1,9 @@
 package io.grove.migration.config;
 
-import io.grove.api.internal.text.SavedText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,10 +27,15 @@ public record ZooCfg(Path file, Map<String, String> settings) {
         settings = Map.copyOf(settings);
     }
 
-    /** Reads the file as ZooKeeper does, and also in the encodings that editors save. */
+    /** Reads the file as ZooKeeper does: as Java properties, in ISO-8859-1. Ignores a UTF-8 byte order mark. */
     public static ZooCfg read(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            return parse(file, SavedText.orLatin1(in.readNBytes(BYTES_MAX)));
+            String text = new String(in.readNBytes(BYTES_MAX), StandardCharsets.ISO_8859_1);
+            if (text.contains("\0")) {
+                throw new IOException(file + " is not a ZooKeeper configuration: it is binary, or it is in UTF-16;"
+                        + " save it as UTF-8");
+            }
+            return parse(file, text.replaceFirst("^\\xEF\\xBB\\xBF", ""));
         }
     }
 

@@ -1,12 +1,12 @@
 package io.grove.migration.source;
 
-import io.grove.api.internal.text.SavedText;
 import io.grove.migration.config.ServerConfig;
 import io.grove.migration.file.DataDirectory;
 import io.grove.migration.file.LogFile;
 import io.grove.migration.tree.ForeignTree;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -63,7 +63,7 @@ public final class ServerDirectory {
 
     private static OptionalLong number(Path file) throws IOException {
         String text = Files.isRegularFile(file)
-                ? SavedText.orLatin1(Files.readAllBytes(file)).strip()
+                ? Files.readString(file, StandardCharsets.ISO_8859_1).strip()
                 : "";
         return text.matches("\\d{1,18}") ? OptionalLong.of(Long.parseLong(text)) : OptionalLong.empty();
     }

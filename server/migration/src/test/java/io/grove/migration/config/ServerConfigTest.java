@@ -16,12 +16,20 @@ class ServerConfigTest {
     Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"ISO-8859-1", "UTF-8", "UTF-16", "UTF-16LE", "UTF-16BE", "X-UTF-32LE-BOM"})
-    void readsPropertiesInAnyEncoding(String encoding) throws Exception {
+    @ValueSource(strings = {"ISO-8859-1", "UTF-8"})
+    void readsPropertiesAsZooKeeperDoes(String encoding) throws Exception {
         String text = "# Müller\r\ndataDir : /var/\\\r\n  z\\u006b \r\n";
         Path file = Files.writeString(directory.resolve("zoo.cfg"), text, Charset.forName(encoding));
 
         assertThat(ServerConfig.read(file)).isEqualTo(new ServerConfig(Path.of("/var/zk"), Path.of("/var/zk")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16", "UTF-16LE"})
+    void rejectsUtf16(String encoding) throws Exception {
+        Path file = Files.write(directory.resolve("zoo.cfg"), "dataDir=/var/zk".getBytes(Charset.forName(encoding)));
+
+        assertThatIOException().isThrownBy(() -> ServerConfig.read(file)).withMessageContaining("UTF-16");
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.grove.server.testing.LocalIssuer;
 import io.grove.server.testing.TestEnsemble;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,7 +41,7 @@ class TokenCommandsTest {
                 "--authentication.required=true");
         grove = Commands.at("127.0.0.1:" + ensemble.clientPort("m1"));
         String token = issuer.token("ann", List.of(), Duration.ofHours(1));
-        valid = Files.writeString(directory.resolve("valid"), token + "\r\n", StandardCharsets.UTF_16);
+        valid = Files.writeString(directory.resolve("valid"), "\uFEFF" + token + "\r\n");
     }
 
     @AfterAll
