@@ -20,7 +20,7 @@ type Client struct {
 	requestTimeout time.Duration
 	slots          chan struct{}
 	work           context.Context // The context of background goroutines; ends with the client.
-	running        tasks
+	running        sync.WaitGroup
 	joins          sync.Map // A set of *join: the [Group.Join] calls and automatic rejoins in progress.
 }
 
@@ -240,7 +240,7 @@ func (c *Client) Set(ctx context.Context, path string, data []byte, conditions .
 
 // Add adds to the number in a znode, in one write, and returns the sum. The data is decimal text; a znode without data
 // is treated as 0. See also [Counter]. Errors: [ErrBadArguments] when the data is not a number or the sum does not fit
-// in 64 bits, [ErrUnimplemented] before feature level 2.
+// in 64 bits.
 func (c *Client) Add(ctx context.Context, path string, delta int64) (int64, error) {
 	result, err := c.Do(ctx, OpAdd(path, delta))
 	return result.Value, err

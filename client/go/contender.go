@@ -86,7 +86,7 @@ func contenders(ctx context.Context, request requester, path string, of listing)
 // queue is thus cheap to read, as long as its sequence numbers sort as text.
 func (own contender) listings(claim claim) []listing {
 	if len(own.name) != len(own.prefix)+numberDigits {
-		return []listing{{ListOptions: ListOptions{WithData: claim.isShared}}}
+		return []listing{{WithData: claim.isShared}}
 	}
 	lowest := own.prefix + strings.Repeat("0", numberDigits)
 	permits := max(1, claim.permits)
@@ -108,8 +108,8 @@ func (own contender) listings(claim claim) []listing {
 		last.PageSize = readersPage
 	}
 	return []listing{
-		{ListOptions: ListOptions{Before: lowest}},
-		{ListOptions: ListOptions{After: own.name[:len(own.prefix)+1] + ":"}}, // ":" sorts after all digits.
+		{Before: lowest},
+		{After: own.name[:len(own.prefix)+1] + ":"}, // ":" sorts after all digits.
 		first, last,
 	}
 }

@@ -31,8 +31,7 @@ func (n *Counter) Get(ctx context.Context) (int64, error) {
 }
 
 // Add adds to the number and returns the sum. The first change creates the znode with its parents. A change is one
-// write; before feature level 2 the counter reads and sets the number. Errors: [ErrBadArguments] when the znode has no
-// number, or the sum does not fit in 64 bits.
+// write. Errors: [ErrBadArguments] when the znode has no number, or the sum does not fit in 64 bits.
 func (n *Counter) Add(ctx context.Context, delta int64) (int64, error) {
 	if err := checkCall(ctx, n.path); err != nil {
 		return 0, err
@@ -41,7 +40,7 @@ func (n *Counter) Add(ctx context.Context, delta int64) (int64, error) {
 	defer cancel()
 	for {
 		sum, err := n.client.Add(ctx, n.path, delta)
-		if errors.Is(err, ErrUnimplemented) || errors.Is(err, ErrBadArguments) { // Members parse fewer number formats.
+		if errors.Is(err, ErrBadArguments) { // Members parse fewer number formats.
 			sum, err = n.readAndSet(ctx, delta)
 		}
 		if !errors.Is(err, ErrNoNode) {

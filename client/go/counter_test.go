@@ -4,12 +4,7 @@ import (
 	"math"
 	"testing"
 
-	"google.golang.org/grpc"
-	"google.golang.org/grpc/credentials/insecure"
-	"google.golang.org/protobuf/encoding/protowire"
-
 	grove "grove/client/go"
-	"grove/client/go/grovev1"
 )
 
 func TestACounterCountsEachChangeOnce(t *testing.T) {
@@ -23,50 +18,14 @@ func TestACounterCountsEachChangeOnce(t *testing.T) {
 	equal(t, [2]int64{results[0].Value, results[1].Value}, [2]int64{20, 5})
 }
 
-// beforeAdd simulates a member without Add: it proxies to a real member, and turns each Add into an unknown operation.
-type beforeAdd struct {
-	fakeMember
-	real grovev1.SessionServiceClient
-}
-
-func (b *beforeAdd) Connect(near grovev1.SessionService_ConnectServer) error {
-	far, err := b.real.Connect(near.Context())
-	if err != nil {
-		return err
-	}
-	unknown := protowire.AppendBytes(protowire.AppendTag(nil, 999, protowire.BytesType), nil)
-	go func() {
-		for frame, err := near.Recv(); err == nil; frame, err = near.Recv() {
-			for _, request := range frame.GetRequests().GetRequests() {
-				if request.GetAdd() != nil {
-					request.Operation = nil
-					request.ProtoReflect().SetUnknown(unknown)
-				}
-			}
-			_ = far.Send(frame)
-		}
-	}()
-	for {
-		frame, err := far.Recv()
-		if err != nil {
-			return err
-		}
-		_ = near.Send(frame)
-	}
-}
-
-func TestACounterWorksAtAMemberWithoutAdd(t *testing.T) {
+func TestACounterAddsToANumberThatMembersCannotParse(t *testing.T) {
 	ctx := begin(t)
-	connection := must(grpc.NewClient("passthrough:///"+ensemble.leader(ctx).Address,
-		grpc.WithTransportCredentials(insecure.NewCredentials()), grpc.WithNoProxy()))(t)
-	t.Cleanup(func() { check(connection.Close()) })
-	member := &beforeAdd{real: grovev1.NewSessionServiceClient(connection)}
-	member.startAs(t, member)
-	client := openBehind(ctx, t, lineTo(t, member.address))
-	countConcurrently(t, client, "/counted/before")
-	_, err := client.Add(ctx, "/counted/before", 1)
-	fails(t, err, grove.ErrUnimplemented)
-	counter := client.Counter("/counted/before")
+	client := open(ctx, t, ensemble.Servers)
+	must(client.Create(ctx, "/spaced", []byte("\u20030")))(t) // An em space precedes the number.
+	_, err := client.Add(ctx, "/spaced", 1)
+	fails(t, err, grove.ErrBadArguments)
+	countConcurrently(t, client, "/spaced")
+	counter := client.Counter("/spaced")
 	_, err = counter.Add(ctx, math.MaxInt64)
 	fails(t, err, grove.ErrBadArguments)
 	equal(t, must(counter.Add(ctx, 0))(t), 20)

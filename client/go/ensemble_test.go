@@ -215,7 +215,7 @@ func lineTo(t *testing.T, target string) *line {
 	t.Helper()
 	listener := must(net.Listen("tcp", "127.0.0.1:0"))(t)
 	l := &line{address: listener.Addr().String(), target: target, ends: map[net.Conn]bool{}}
-	var running grove.Tasks
+	var running sync.WaitGroup
 	running.Go(func() {
 		for {
 			near, err := listener.Accept()
@@ -249,7 +249,7 @@ func (l *line) serve(near net.Conn) {
 	}
 	l.ends[near], l.ends[far] = true, true
 	l.mu.Unlock()
-	var both grove.Tasks
+	var both sync.WaitGroup
 	for _, ends := range [][2]net.Conn{{near, far}, {far, near}} {
 		both.Go(func() {
 			_, _ = io.Copy(ends[0], ends[1])

@@ -84,7 +84,8 @@ const (
 	ErrOverloaded = sentinel("OVERLOADED")
 	// ErrTLS means that no member could be reached over TLS: check the certificates.
 	ErrTLS = sentinel("TLS_FAILED")
-	// ErrUnimplemented means that the member does not know the operation, or not at the current feature level.
+	// ErrUnimplemented means that the member does not know the operation, or not at the current feature level, or
+	// that every member is too old for this library.
 	ErrUnimplemented = sentinel("UNIMPLEMENTED")
 	// ErrCompacted means that the member no longer keeps the state of [AtZxid], or the state of the first page of a
 	// read.
@@ -115,6 +116,13 @@ func (e *Error) endsSession() bool {
 // notSent is the error of a request whose context has ended before it was sent.
 func notSent(why error) *Error {
 	return &Error{Reason: string(ErrTimeout), Message: "the request was not sent: " + why.Error(), cause: why}
+}
+
+// tooOld is the error of a member whose release this library does not support.
+func tooOld(member string) *Error {
+	return failure(ErrUnimplemented,
+		"member %s is older than Grove 0.3.0; upgrade it to 0.3.0 first: docs/operate/upgrade.md, From a release before 0.3",
+		member)
 }
 
 // rejectedPath is the error of a recipe that cannot use this path.

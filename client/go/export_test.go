@@ -60,6 +60,3 @@ func (c *Client) StateChanges() int {
 func (c *Client) ReportOutages(ctx context.Context, logger *slog.Logger, delay, interval time.Duration) {
 	c.session.reportOutages(ctx, logger, delay, interval)
 }
-
-// Tasks are goroutines that can be waited for.
-type Tasks = tasks

@@ -1,6 +1,7 @@
 package grove_test
 
 import (
+	"cmp"
 	"context"
 	"net"
 	"sync"
@@ -26,13 +27,14 @@ type fakeMember struct {
 	grovev1.UnimplementedClusterServiceServer
 
 	timeout        time.Duration
-	limit          time.Duration // The heartbeat confirmation timeout sent to clients; 0 simulates an older member.
+	limit          time.Duration // The heartbeat confirmation timeout sent to clients; 0 means testLimit.
 	cluster        string
 	members        []string
 	rejection      string // If set, each stream is rejected with this reason.
-	isOutOfContact bool
-	hasNoRoom      bool // Rejects every watch.
-	ignoresExists  bool // Reports every new znode as taken, and never responds to Exists.
+	omitsLimit     bool   // Announces no confirmation limit, like a member that is too old.
+	reportsContact bool   // Sends ContactChanged, like a member that is too old.
+	hasNoRoom      bool   // Rejects every watch.
+	ignoresExists  bool   // Reports every new znode as taken, and never responds to Exists.
 	onClose        func()
 	options        []grpc.ServerOption
 	requests       chan *grovev1.Request // If set, receives every request.
@@ -133,11 +135,11 @@ func (f *fakeMember) responses(frame *grovev1.ConnectRequest) []*grovev1.Connect
 		Session: &grovev1.SessionCredential{SessionId: 1}, Timeout: durationpb.New(f.timeout), Header: f.header(),
 		WritesInFlightMax: 100, Members: f.members,
 	}
-	if f.limit > 0 {
-		opened.ConfirmationLimit = durationpb.New(f.limit)
+	if !f.omitsLimit {
+		opened.ConfirmationLimit = durationpb.New(cmp.Or(f.limit, testLimit))
 	}
 	responses := []*grovev1.ConnectResponse{{Frame: &grovev1.ConnectResponse_Opened{Opened: opened}}}
-	if f.isOutOfContact {
+	if f.reportsContact {
 		lost := &grovev1.ConnectResponse_ContactChanged{ContactChanged: &grovev1.ContactChanged{}}
 		responses = append(responses, &grovev1.ConnectResponse{Frame: lost})
 	}

@@ -55,8 +55,7 @@ func TestGroupChangesOutlastTheRequestTimeout(t *testing.T) {
 	client.SetRequestTimeout(10 * time.Microsecond)
 	defer client.SetRequestTimeout(testLimit)
 	check(client.Group("/outage").Join(ctx, "a", nil))
-	unlimited, cancel := context.WithCancel(context.Background()) // A deadline would override the request timeout.
-	defer cancel()
+	unlimited := t.Context()
 	line.cut()
 	first := inBackground(func() (names []string, err error) {
 		for names, err = range client.Group("/outage").Changes(unlimited) {

@@ -102,17 +102,11 @@ func TestWatchRejectedAsOverloadedDoesNotAffectTheStreamOrLocks(t *testing.T) {
 }
 
 func TestClientRedialsItsOnlyAddress(t *testing.T) {
-	for name, member := range map[string]*fakeMember{
-		"silent":                         {timeout: shortTimeout, limit: shortTimeout / 5},
-		"earlier version without leader": {timeout: sessionTimeout * 10, isOutOfContact: true},
-	} {
-		t.Run(name, func(t *testing.T) {
-			ctx := begin(t)
-			member.start(t).isSilent.Store(true)
-			openAtFake(ctx, t, member.address)
-			until(t, "a second connection comes", func() bool { return member.connections() > 1 })
-		})
-	}
+	ctx := begin(t)
+	member := (&fakeMember{timeout: shortTimeout, limit: shortTimeout / 5}).start(t)
+	member.isSilent.Store(true)
+	openAtFake(ctx, t, member.address)
+	until(t, "a second connection comes", func() bool { return member.connections() > 1 })
 }
 
 func TestMovesToALearnedMember(t *testing.T) {

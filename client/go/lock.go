@@ -3,8 +3,7 @@ package grove
 import "context"
 
 // Naming determines the name of a contender's znode. With any naming, this client waits for Curator's and kazoo's
-// contenders; those libraries wait for this client only if it uses their naming. Earlier versions of Grove's clients
-// recognize only [GroveNaming].
+// contenders; those libraries wait for this client only if it uses their naming.
 type Naming int
 
 // The namings.

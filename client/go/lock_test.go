@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"syscall"
 	"testing"
@@ -21,7 +22,7 @@ func TestALockHasOneHolderAtATime(t *testing.T) {
 	clients := []*grove.Client{open(ctx, t, ensemble.Servers), open(ctx, t, ensemble.Servers)}
 	var holders atomic.Int32
 	var last int64
-	var running grove.Tasks
+	var running sync.WaitGroup
 	for i := range 10 {
 		running.Go(func() {
 			held, err := clients[i%2].Lock(ctx, "/locks/a")

@@ -86,8 +86,8 @@ func (m *members) all() []*address {
 	return slices.Concat(m.configured.addresses, m.learned.addresses)
 }
 
-// learn replaces the learned addresses with the current member's list. An empty list, as from a member of an earlier
-// version, is ignored.
+// learn replaces the learned addresses with the current member's list. It ignores an empty list, which a client gets if
+// it may not read the configuration.
 func (m *members) learn(names []string) {
 	if !m.isLearning || len(names) == 0 {
 		return

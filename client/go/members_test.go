@@ -41,7 +41,7 @@ func TestConfiguredAndLearnedAddressesAlternate(t *testing.T) {
 
 	m.attached(true)
 	m.learn([]string{"127.0.0.1:1"})
-	m.learn(nil) // A member of an earlier version sends no list.
+	m.learn(nil) // A client that may not read the configuration gets no list.
 	same(t, attempts(&m, 2), "[127.0.0.1:1 balancer:1]")
 
 	m = newMembers([]string{"balancer:1"}, false)
@@ -127,13 +127,8 @@ func TestAMemberIsSilentWhenNothingArrivesWhileAHeartbeatWaits(t *testing.T) {
 	same(t, deadline(), "3.1s")
 	p.lastReceived = at(2500)
 	same(t, deadline(), "3.5s")
-	sent, counts := p.acknowledge()
-	same(t, []any{sent.Sub(start), counts, deadline()}, "[2.1s true 5.1s]")
-
-	p.confirmationLimit, p.isOutOfContact = 0, true // Simulates a member of an earlier version that has no leader.
-	p.beat(at(4100), false)
-	_, counts = p.acknowledge()
-	same(t, []any{counts, deadline()}, "[false 6.5s]")
+	sent, ok := p.acknowledge()
+	same(t, []any{sent.Sub(start), ok, deadline()}, "[2.1s true 5.1s]")
 }
 
 func TestMembersInTheClientsZoneAreTriedFirstOnce(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"regexp"
+	"sync"
 	"testing"
 	"time"
 
@@ -42,7 +43,7 @@ func TestMistakes(t *testing.T) {
 			t.Run(one.Name+"/"+one.Call, one.run)
 		}
 	}
-	var running grove.Tasks
+	var running sync.WaitGroup
 	for _, one := range cases { // With t.Parallel, only as many cases as there are cores would run at a time.
 		if one.Waits {
 			running.Go(func() { t.Run(one.Name+"/"+one.Call, one.run) })

@@ -4,8 +4,6 @@ import (
 	"strings"
 	"time"
 
-	"google.golang.org/protobuf/proto"
-
 	"grove/client/go/grovev1"
 )
 
@@ -176,14 +174,14 @@ type Condition interface {
 type IfVersion int64
 
 func (v IfVersion) require(version, _ **int64) {
-	*version = proto.Int64(int64(v))
+	*version = new(int64(v))
 }
 
 // IfMzxid requires that the znode's data was last set at this zxid; a [Condition].
 type IfMzxid int64
 
 func (z IfMzxid) require(_, mzxid **int64) {
-	*mzxid = proto.Int64(int64(z))
+	*mzxid = new(int64(z))
 }
 
 func require(conditions []Condition, version, mzxid **int64) error {
@@ -230,7 +228,7 @@ func (z MinZxid) read(options *grovev1.ReadOptions) {
 type AtZxid int64
 
 func (z AtZxid) read(options *grovev1.ReadOptions) {
-	options.AtZxid = proto.Int64(int64(z))
+	options.AtZxid = new(int64(z))
 }
 
 func readOptions(options []ReadOption) (*grovev1.ReadOptions, error) {

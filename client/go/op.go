@@ -195,16 +195,16 @@ func resultOf(op Op, from opResponse) Result {
 	switch request := op.request.GetOperation().(type) {
 	case *grovev1.Request_Create:
 		created := from.GetCreate()
-		return Result{Node: Node{Path: created.GetPath(), Stat: statOf(created.GetStat())}, Exists: true}
+		return Result{Path: created.GetPath(), Stat: statOf(created.GetStat()), Exists: true}
 	case *grovev1.Request_Set:
-		return Result{Node: Node{Path: request.Set.Path, Stat: statOf(from.GetSet().GetStat())}, Exists: true}
+		return Result{Path: request.Set.Path, Stat: statOf(from.GetSet().GetStat()), Exists: true}
 	case *grovev1.Request_Add:
 		node := Node{Path: request.Add.Path, Stat: statOf(from.GetAdd().GetStat())}
 		return Result{Node: node, Exists: true, Value: from.GetAdd().GetValue()}
 	case *grovev1.Request_DeleteTree:
-		return Result{Node: Node{Path: request.DeleteTree.Path}, Deleted: int(from.GetDeleteTree().GetDeleted())}
+		return Result{Path: request.DeleteTree.Path, Deleted: int(from.GetDeleteTree().GetDeleted())}
 	case *grovev1.Request_Delete:
-		return Result{Node: Node{Path: request.Delete.Path}}
+		return Result{Path: request.Delete.Path}
 	}
 	return resultOfRead(op, from)
 }
@@ -216,7 +216,7 @@ func resultOfRead(op Op, from readResponse) Result {
 		return Result{Node: node, Exists: true}
 	case *grovev1.Request_Exists:
 		stat := from.GetExists().GetStat()
-		return Result{Node: Node{Path: request.Exists.Path, Stat: statOf(stat)}, Exists: stat != nil}
+		return Result{Path: request.Exists.Path, Stat: statOf(stat), Exists: stat != nil}
 	case *grovev1.Request_ListChildren:
 		list := from.GetListChildren()
 		node := Node{Path: request.ListChildren.Path, Stat: statOf(list.GetStat())}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"log/slog"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -57,7 +58,7 @@ func TestAnOutageIsReportedOncePerIntervalAndSoIsItsEnd(t *testing.T) {
 	line := lineTo(t, ensemble.leader(ctx).Address)
 	client := openBehind(ctx, t, line)
 	reporting, stop := context.WithCancel(ctx)
-	var running grove.Tasks
+	var running sync.WaitGroup
 	defer running.Wait()
 	defer stop()
 	report := func(delay, interval time.Duration) logLines {

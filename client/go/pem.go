@@ -6,13 +6,13 @@ import (
 	"crypto/x509"
 	"encoding/pem"
 	"os"
-	"regexp"
-	"slices"
 )
 
-const storeAdvice = "a key store with 'openssl pkcs12 -nodes', after 'keytool -importkeystore' for JKS"
-
-var plainKey = regexp.MustCompile(`-BEGIN (RSA |EC )?PRIVATE KEY-+\s+[A-Za-z0-9+/]{16}`)
+const (
+	storeAdvice       = "a key store with 'openssl pkcs12 -nodes', after 'keytool -importkeystore' for JKS"
+	certificateAdvice = "convert PKCS #7 with 'openssl pkcs7 -print_certs', and " + storeAdvice
+	keyAdvice         = "convert DER or an encrypted key with 'openssl pkey', and " + storeAdvice
+)
 
 // readCertificates reads certificates from PEM or DER, and returns them in PEM.
 func readCertificates(file string) ([]byte, error) {
@@ -23,12 +23,14 @@ func readCertificates(file string) ([]byte, error) {
 	if _, err := x509.ParseCertificate(content); err == nil {
 		return pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: content}), nil
 	}
-	if text := asciiOf(content); bytes.Contains(text, []byte("CERTIFICATE-----")) {
-		return text, nil
+	text, ok := utf8Text(content)
+	if !ok {
+		return nil, failure(ErrTLS, "%s has no certificate in PEM or DER: %s, or %s", file, saveAsUTF8, certificateAdvice)
 	}
-	return nil, failure(ErrTLS,
-		"%s has no certificate in PEM or DER: convert PKCS #7 with 'openssl pkcs7 -print_certs', and %s",
-		file, storeAdvice)
+	if !bytes.Contains(text, []byte("CERTIFICATE-----")) {
+		return nil, failure(ErrTLS, "%s has no certificate in PEM or DER: %s", file, certificateAdvice)
+	}
+	return text, nil
 }
 
 // readKeyPair reads a certificate, and its private key in PEM.
@@ -41,20 +43,15 @@ func readKeyPair(certificate, key string) (tls.Certificate, error) {
 	if err != nil {
 		return tls.Certificate{}, failure(ErrTLS, "%v", err)
 	}
-	text := asciiOf(content)
-	if !plainKey.Match(text) {
+	text, ok := utf8Text(content)
+	if !ok {
 		return tls.Certificate{}, failure(ErrTLS,
-			"%s has no unencrypted private key in PEM: convert DER or an encrypted key with 'openssl pkey', and %s",
-			key, storeAdvice)
+			"%s has no unencrypted private key in PEM: %s, or %s", key, saveAsUTF8, keyAdvice)
 	}
 	pair, err := tls.X509KeyPair(chain, text)
 	if err != nil {
-		return tls.Certificate{}, failure(ErrTLS, "%s and %s: %v", certificate, key, err)
+		return tls.Certificate{}, failure(ErrTLS,
+			"%s has no unencrypted private key in PEM that matches %s (%v): %s", key, certificate, err, keyAdvice)
 	}
 	return pair, nil
-}
-
-// asciiOf drops byte order marks and the zeros of UTF-16, in place: PEM itself is ASCII.
-func asciiOf(content []byte) []byte {
-	return slices.DeleteFunc(content, func(b byte) bool { return b == 0 || b >= 0x80 })
 }

@@ -9,8 +9,7 @@ import (
 // heartbeats tracks the heartbeats of one stream, and detects an unresponsive member. The lock of the session protects it.
 type heartbeats struct {
 	timeout           time.Duration
-	confirmationLimit time.Duration // Timeout for the leader's confirmation; 0 if an older member acknowledges alone.
-	isOutOfContact    bool          // A member of an earlier version has reported that it has no leader.
+	confirmationLimit time.Duration // How long the member waits for the leader to confirm a heartbeat.
 	due               time.Time     // When the next heartbeat is to be sent.
 	unacknowledged    []time.Time   // When the unacknowledged heartbeats were sent.
 	lastReceived      time.Time     // When bytes last arrived.
@@ -24,10 +23,6 @@ func newHeartbeats(response *grovev1.Opened, requestedAt, now time.Time) heartbe
 	}
 }
 
-func (p *heartbeats) isConfirming() bool {
-	return p.confirmationLimit > 0
-}
-
 // beat reports whether a heartbeat is due, and if so records it as sent. A heartbeat is also due before a large
 // request, unless one was just sent, so that the transfer has a whole session timeout.
 func (p *heartbeats) beat(now time.Time, isLargeNext bool) bool {
@@ -39,22 +34,18 @@ func (p *heartbeats) beat(now time.Time, isLargeNext bool) bool {
 	return true
 }
 
-// acknowledge returns the send time of the heartbeat that was just acknowledged, and whether the acknowledgment extends
-// the lease.
-func (p *heartbeats) acknowledge() (sent time.Time, counts bool) {
+// acknowledge returns the send time of the heartbeat that was just acknowledged, or false if none was pending.
+func (p *heartbeats) acknowledge() (sent time.Time, ok bool) {
 	if len(p.unacknowledged) == 0 {
 		return sent, false
 	}
 	sent, p.unacknowledged = p.unacknowledged[0], p.unacknowledged[1:]
-	return sent, !p.isOutOfContact
+	return sent, true
 }
 
 // silence returns since when the client has expected a frame, and the timeout for that frame. A heartbeat counts from
 // the time when it is due, because a member that does not read blocks the send.
 func (p *heartbeats) silence() (since time.Time, limit time.Duration) {
-	if !p.isConfirming() {
-		return p.lastReceived, p.timeout * 2 / 3
-	}
 	since = p.due
 	if len(p.unacknowledged) > 0 {
 		since = p.unacknowledged[0]

@@ -35,10 +35,8 @@ func (c *Client) Quotas(ctx context.Context, path string, options ...ReadOption)
 func usageOf(usage *grovev1.QuotaUsage) QuotaUsage {
 	limits := usage.GetQuota()
 	return QuotaUsage{
-		Quota: Quota{
-			SoftCount: limits.SoftCount, SoftBytes: limits.SoftBytes,
-			HardCount: limits.HardCount, HardBytes: limits.HardBytes,
-		},
+		SoftCount: limits.SoftCount, SoftBytes: limits.SoftBytes,
+		HardCount: limits.HardCount, HardBytes: limits.HardBytes,
 		Path: usage.GetPath(), Count: usage.GetCount(), Bytes: usage.GetBytes(),
 	}
 }

@@ -161,7 +161,7 @@ func (c *Client) ScanWith(
 		Path: path, WithData: of.WithData, PageSize: clamped(of.PageSize), Read: read,
 	}
 	if of.Depth != 0 {
-		first.Depth = proto.Int32(clamped(of.Depth))
+		first.Depth = new(clamped(of.Depth))
 	}
 	return scan(ctx, request, first)
 }

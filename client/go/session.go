@@ -44,9 +44,9 @@ type session struct {
 	isConnected bool // The current stream accepts requests.
 	isClosing   bool
 	closeBy     time.Time // Closing the session is retried until this time, when the lease would have run out.
-	tlsFailures int
-	problem     *Error // Why no member serves the session.
-	rejection   *Error // The error that fails Open because the first token had expired; the unused session is closed.
+	unusable    int       // Consecutive attempts that failed because of TLS or the version of the member.
+	problem     *Error    // Why no member serves the session.
+	rejection   *Error    // The error that fails Open because the first token had expired; the unused session is closed.
 	end         *Error
 	closeErr    error // Why no member has confirmed the closing.
 }
@@ -149,7 +149,7 @@ func (s *session) close(limit time.Duration) error {
 // run serves the session at one member after the other until it ends.
 func (s *session) run(ctx context.Context) {
 	defer close(s.done)
-	var background tasks
+	var background sync.WaitGroup
 	defer background.Wait()
 	defer s.cancel()
 	background.Go(func() { s.reportOutages(ctx, s.config.outages(), firstWarningDelay, warningInterval) })
@@ -252,10 +252,10 @@ func (s *session) endAfter(ctx context.Context, problem *Error) *Error {
 	case isSignaled(s.opened): // The configuration has worked before, so the client waits for a new session.
 		return nil
 	}
-	if problem.Reason != string(ErrTLS) {
-		s.tlsFailures = 0
-	} else if s.tlsFailures++; s.tlsFailures >= s.members.round() {
-		return failure(ErrTLS, "%s", s.connectionText())
+	if !problem.Is(ErrTLS) && !problem.Is(ErrUnimplemented) {
+		s.unusable = 0
+	} else if s.unusable++; s.unusable >= s.members.round() {
+		return failure(sentinel(problem.Reason), "%s", s.connectionText())
 	}
 	if problem.Reason == string(ErrBadArguments) {
 		return problem
@@ -298,13 +298,11 @@ func (s *session) take(frame *grovev1.ConnectResponse) *Error {
 		if s.isConnected { // The watches are registered on a stream only once it is connected.
 			s.watches.completeUpTo(content.HeartbeatAck.Zxid)
 		}
-		if sent, counts := s.heartbeats.acknowledge(); counts {
+		if sent, ok := s.heartbeats.acknowledge(); ok {
 			s.lease().extend(sent, s.heartbeats.timeout)
 		}
 		s.members.learn(content.HeartbeatAck.Members)
 		return s.advised(content.HeartbeatAck.ZoneAdvice)
-	case *grovev1.ConnectResponse_ContactChanged:
-		s.heartbeats.isOutOfContact = !content.ContactChanged.InContact && !s.heartbeats.isConfirming()
 	}
 	return nil
 }

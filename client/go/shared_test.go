@@ -3,6 +3,7 @@ package grove_test
 import (
 	"context"
 	"fmt"
+	"sync"
 	"sync/atomic"
 	"testing"
 
@@ -13,7 +14,7 @@ import (
 func inBackground[T any](call func() (T, error)) func() (T, error) {
 	var value T
 	var err error
-	var running grove.Tasks
+	var running sync.WaitGroup
 	running.Go(func() { value, err = call() })
 	return func() (T, error) {
 		running.Wait()
@@ -34,7 +35,7 @@ func TestReadersAndWritersExcludeEachOther(t *testing.T) {
 	ctx := begin(t)
 	clients := []*grove.Client{open(ctx, t, ensemble.Servers), open(ctx, t, ensemble.Servers)}
 	var inside atomic.Int32
-	var running grove.Tasks
+	var running sync.WaitGroup
 	for i := range 30 {
 		running.Go(func() {
 			lock, weight, most := clients[i%2].RLock, int32(1), int32(writer-1)

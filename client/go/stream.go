@@ -2,14 +2,13 @@ package grove
 
 import (
 	"context"
+	"sync"
 	"time"
 
 	"google.golang.org/grpc"
 
 	"grove/client/go/grovev1"
 )
-
-const contactGrace = time.Second
 
 type stream = grpc.BidiStreamingClient[grovev1.ConnectRequest, grovev1.ConnectResponse]
 
@@ -74,11 +73,14 @@ func (s *session) serve(ctx context.Context, member *address) (problem *Error) {
 	if member.isLearned && s.credential == nil && s.isOtherTimeline(opened.Header) { // No lock: no other writer exists.
 		return failure(ErrTimeout, "member %s is behind the client, and may belong to another ensemble", member.name)
 	}
+	if opened.GetConfirmationLimit().AsDuration() <= 0 { // Such a member would extend the lease without the leader.
+		return tooOld(member.name)
+	}
 	if problem := s.attached(opened, requestedAt, isLocal(socket.RemoteAddr().String())); problem != nil {
 		return problem
 	}
 
-	var running tasks
+	var running sync.WaitGroup
 	running.Go(func() { s.write(ctx, stream) })
 	running.Go(func() {
 		if s.awaitSilence(ctx, socket) {
@@ -101,7 +103,7 @@ func (s *session) serve(ctx context.Context, member *address) (problem *Error) {
 		s.isConnected = false
 		s.mu.Unlock()
 	}()
-	return s.read(ctx, stream, member.name, leave)
+	return s.read(ctx, stream, member.name)
 }
 
 func (s *session) firstFrame() *grovev1.ConnectRequest {
@@ -136,15 +138,7 @@ func (s *session) trustsRejection(ctx context.Context, rejection *Error, connect
 }
 
 // read processes the frames of the member until it closes the session, or the stream ends.
-func (s *session) read(ctx context.Context, stream stream, member string, leave func(why string)) *Error {
-	var grace *time.Timer // Runs while a member of an earlier version has no leader, and then ends the stream.
-	stopGrace := func() {
-		if grace != nil {
-			grace.Stop()
-			grace = nil
-		}
-	}
-	defer stopGrace()
+func (s *session) read(ctx context.Context, stream stream, member string) *Error {
 	for {
 		frame, err := stream.Recv()
 		if err != nil {
@@ -158,13 +152,11 @@ func (s *session) read(ctx context.Context, stream stream, member string, leave 
 			}
 			return nil
 		}
+		if frame.GetContactChanged() != nil { // No supported member sends this frame.
+			return tooOld(member)
+		}
 		if problem := s.take(frame); problem != nil {
 			return problem
-		}
-		if !s.heartbeats.isOutOfContact { // No lock is needed: only this goroutine changes this field.
-			stopGrace()
-		} else if grace == nil {
-			grace = time.AfterFunc(min(contactGrace, s.heartbeats.timeout/3), func() { leave("has no leader") })
 		}
 		s.notify()
 	}

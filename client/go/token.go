@@ -39,9 +39,12 @@ func TokenFile(path string) func(context.Context) (string, error) {
 		if err != nil {
 			return "", failure(ErrAuthFailed, "the token file cannot be read: %v", err)
 		}
-		isShort := len(content) <= tokenBytesMax
-		token := strings.TrimSpace(string(asciiOf(content)))
-		if !isShort || !tokenForm.MatchString(token) {
+		text, ok := utf8Text(content)
+		if !ok {
+			return "", failure(ErrAuthFailed, "the token file %q does not contain a JWT: %s", path, saveAsUTF8)
+		}
+		token := strings.TrimSpace(string(text))
+		if len(content) > tokenBytesMax || !tokenForm.MatchString(token) {
 			return "", failure(ErrAuthFailed, "the token file %q does not contain a JWT", path)
 		}
 		return token, nil

@@ -31,8 +31,6 @@ func (s *session) newTurnWatch(request *grovev1.Request, claim claim) (*pending,
 		case reported != grovev1.Turn_TURN_COME && reported != grovev1.Turn_TURN_OF_OTHERS: // No watch was registered.
 			delete(s.watches.turns, id)
 			t.lose()
-		case !s.heartbeats.isConfirming(): // Older members see only contenders with the same prefix, so read the queue.
-			signal(t.unwatched)
 		case reported == grovev1.Turn_TURN_COME:
 			signal(t.acquired)
 		case claim.isShared: // A reader checks the queue itself: the member does not know that readers share the lock.

@@ -87,12 +87,12 @@ func WithData() WatchOption {
 
 // Depth limits a [Recursive] watch to the znodes at most this number of levels below the watched znode.
 func Depth(levels int) WatchOption {
-	return func(request *grovev1.AddWatchRequest) { request.Filter.Depth = proto.Int32(clamped(levels)) }
+	return func(request *grovev1.AddWatchRequest) { request.Filter.Depth = new(clamped(levels)) }
 }
 
 // FromZxid first delivers the changes after this zxid, or a [Resync] if the member no longer has them.
 func FromZxid(zxid int64) WatchOption {
-	return func(request *grovev1.AddWatchRequest) { request.FromZxid = proto.Int64(zxid) }
+	return func(request *grovev1.AddWatchRequest) { request.FromZxid = new(zxid) }
 }
 
 // Only selects types of changes. [Resync] is always delivered.

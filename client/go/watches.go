@@ -102,7 +102,7 @@ func (ws *watches) carryOver() []*pending {
 			if w.zxid > from {
 				w.toSkip = w.atZxid
 			}
-			request.FromZxid = proto.Int64(from)
+			request.FromZxid = new(from)
 		}
 		requests = append(requests, ws.registration(w, request))
 	}
