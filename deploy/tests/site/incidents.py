@@ -35,8 +35,7 @@ _CLOCK_JUMPS = "grove_clock_jumps_total"
 def upgrade(site: Installation) -> None:
     """Upgrade the members one by one from the released version to the version under test."""
     site.run.say("a rolling upgrade")
-    # Members of the released version sometimes report a snapshot as failed when an earlier snapshot's timer fires.
-    with site.alerts.causing("GroveMixedVersions", "GroveSnapshotFails", *_MEMBER_LOST):
+    with site.alerts.causing("GroveMixedVersions", *_MEMBER_LOST):
         for host in HOSTS:
             site.ensemble.stop(host)
             site.ensemble.start(host, site.programs.grove)

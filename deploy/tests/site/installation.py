@@ -89,7 +89,6 @@ class Installation:
 
         run.say("the site moves to released members")
         self.ensemble.translated = old.translate(programs.grove)
-        del self.ensemble.translated["zookeeper.watch.replay"]  # Released members do not know this setting.
         for host in VOTER_HOSTS:
             self.ensemble.start(host, programs.released, {"zookeeper.ports.after.move": "true"})
         self.ensemble.await_ready(*VOTER_HOSTS)

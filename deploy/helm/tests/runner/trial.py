@@ -34,13 +34,6 @@ class Trial:
     # Resources registered here are released when the scenario ends.
     cleanup: ExitStack
 
-    def start_over(self) -> None:
-        """Replace the namespace with an empty one."""
-        self.cleanup.close()
-        self.namespace.delete()
-        self.namespace.kubectl("wait", "--for=delete", "namespace", self.namespace.name, "--timeout=5m")
-        self.namespace.create()
-
     def flags(self, *values: str) -> list[str]:
         """Return Helm flags for the image, the ZooKeeper port, the command-line values, and `values`."""
         common = [f"image.tag={self.options.tag}", "zookeeper.port=2181", *self.options.values]

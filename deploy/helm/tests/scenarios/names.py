@@ -4,7 +4,7 @@ import shutil
 from pathlib import Path
 
 from runner.basics import require
-from runner.releases import FIRST_CHART, RELEASES, released_chart
+from runner.releases import released_chart
 from runner.trial import CHART, Trial
 from scenarios.from_zookeeper import SHOP
 
@@ -21,12 +21,12 @@ def parent(directory: Path, dependency: Path, values: str = "") -> Path:
     return directory
 
 
-def released_dependency(trial: Trial) -> None:
-    """Upgrade from the first chart as a dependency, where the ensemble was named after the parent's release."""
-    namespace, old = trial.namespace, released_chart(trial.directory, FIRST_CHART)
-    namespace.helm("install", "shop", parent(trial.directory / "old", old), f"--set=grove.{IDLE}")
+def moved_into_parent(trial: Trial, old: Path) -> None:
+    """Turn a release of the chart into a parent's dependency, whose ensemble has another name by default."""
+    namespace = trial.namespace
+    namespace.helm("install", "shop", old, f"--set={IDLE}")
     before = namespace.get("statefulset", "shop")["metadata"]["uid"]
-    flags = ("--reset-then-reuse-values", "--no-hooks")
+    flags = ("--reset-then-reuse-values", "--no-hooks", f"--set=grove.{IDLE}")
     said = trial.rejection("upgrade", "shop", parent(trial.directory / "renamed", CHART), *flags)
     require("would be replaced by an empty one called shop-grove" in said, said)
     namespace.helm("upgrade", "shop", parent(trial.directory / "kept", CHART, KEEP), *flags)
@@ -53,14 +53,14 @@ def name_of_another_chart(trial: Trial) -> None:
 
 
 def applied(trial: Trial, name: str, old: Path) -> None:
-    """The output of `helm template` can be applied over a released chart, and again with other values."""
+    """The output of `helm template` can be applied over the released chart, and again with other values."""
     for chart, value in (old, "heap=256m"), (CHART, "heap=256m"), (CHART, "heap=300m,commonLabels.team=a"):
         manifests = trial.namespace.helm("template", name, chart, *trial.flags(IDLE, "tls.enabled=false", value))
         trial.namespace.kubectl("apply", "-f", "-", given=manifests)
 
 
 def reused_values(trial: Trial, name: str, old: Path) -> None:
-    """With --reuse-values, the chart gets the defaults of a released chart, which lack all later values."""
+    """With --reuse-values, the chart gets the defaults of the released chart, which lack all later values."""
     trial.namespace.helm("install", name, old, *trial.flags(IDLE, "tls.hosts={b,a}"))
     trial.namespace.helm("upgrade", name, CHART, "--reuse-values")
     trial.namespace.helm("upgrade", name, CHART, "--reuse-values", "--set=tls.hosts={a,b,localhost}")
@@ -69,9 +69,8 @@ def reused_values(trial: Trial, name: str, old: Path) -> None:
 
 def play(trial: Trial) -> None:
     """Upgrade with Helm, and with kubectl."""
-    released_dependency(trial)
+    old = released_chart(trial.directory)
+    moved_into_parent(trial, old)
     name_of_another_chart(trial)
-    for commit in RELEASES:
-        old = released_chart(trial.directory, commit)
-        applied(trial, f"applied-{commit}", old)
-        reused_values(trial, f"reused-{commit}", old)
+    applied(trial, "applied", old)
+    reused_values(trial, "reused", old)
