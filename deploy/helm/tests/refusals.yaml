@@ -89,7 +89,7 @@
 - {set: "cpuLimit=100m", says: "raise cpuLimit, or lower cpu"}
 - {set: "cpuLimit=1500m,cpu=2", says: "raise cpuLimit, or lower cpu"}
 - {set: "cpuLimit=1,cpu=1000m", gives: "cpu: 1000m"}
-# Earlier charts accepted these.
+# The chart accepts these.
 - set: extraEnv[0].name=GROVE_SERVER_JAVA_OPTS
 - set: backup.continuous=null,monitoring.alerts=true,monitoring.serviceMonitor=true
 - release: grove-continuous

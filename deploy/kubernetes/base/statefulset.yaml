@@ -83,10 +83,6 @@ spec:
                 first="${GROVE_MEMBERS%%,*}"
                 export GROVE_MEMBERS="$GROVE_MEMBERS,$GROVE_MEMBER=$GROVE_MEMBER.${first#*.}"
               fi
-              # Merge the member's JVM flags into GROVE_JAVA_OPTS, because the launcher in an older image reads only that variable.
-              # Commands that are run with `kubectl exec` are not affected.
-              export GROVE_JAVA_OPTS="${GROVE_JAVA_OPTS:-} ${GROVE_SERVER_JAVA_OPTS:-}"
-              unset GROVE_SERVER_JAVA_OPTS
               exec /opt/grove/bin/grove "$@"
             - start
           args: ["server"]
@@ -103,7 +99,7 @@ spec:
             - name: GROVE_MEMBERS
               value: >-
                 grove-0=grove-0.grove-members.$(POD_NAMESPACE).svc:4101:4102:4103,grove-1=grove-1.grove-members.$(POD_NAMESPACE).svc:4101:4102:4103,grove-2=grove-2.grove-members.$(POD_NAMESPACE).svc:4101:4102:4103
-            # Members follow the number of replicas. No line of the settings, which an earlier release would refuse.
+            # Members follow the number of replicas.
             - name: GROVE_KUBERNETES_API
               value: $(KUBERNETES_SERVICE_HOST):$(KUBERNETES_SERVICE_PORT)
             - name: GROVE_CONFIG
@@ -117,7 +113,7 @@ spec:
                   name: grove-paused
                   key: paused
                   optional: true
-            # Each new pod has a new address. These settings are variables, which the image of an earlier release ignores.
+            # Each new pod has a new address.
             - name: GROVE_PEER_ROUTE
               value: "*-peer.$(POD_NAMESPACE).svc"
             - name: GROVE_REJOIN_READY_DELAY

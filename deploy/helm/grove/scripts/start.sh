@@ -13,8 +13,4 @@ if [[ ",$GROVE_MEMBERS" != *",$GROVE_MEMBER="* ]]; then
   first="${GROVE_MEMBERS%%,*}"
   export GROVE_MEMBERS="$GROVE_MEMBERS,$GROVE_MEMBER=$GROVE_MEMBER.${first#*.}"
 fi
-# Merge the member's JVM flags into GROVE_JAVA_OPTS, because the launcher in an older image reads only that variable.
-# Commands that are run with `kubectl exec` are not affected.
-export GROVE_JAVA_OPTS="${GROVE_JAVA_OPTS:-} ${GROVE_SERVER_JAVA_OPTS:-}"
-unset GROVE_SERVER_JAVA_OPTS
 exec /opt/grove/bin/grove "$@"

@@ -40,7 +40,7 @@ that use it, the chart can't see the cluster, so these checks pass.
   {{- range (lookup "apps/v1" "StatefulSet" $root.Release.Namespace "").items -}}
     {{- $isGrove := dig "spec" "template" "metadata" "annotations" "grove.io/settings" "" . -}}
     {{- $release := dig "metadata" "annotations" "meta.helm.sh/release-name" "" . -}}
-    {{- /* A parent chart may add an ensemble as another dependency. Chart 0.1.0 has not noted which one it is. */ -}}
+    {{- /* A parent chart may add an ensemble as another dependency. Only a dependency has the annotation. */ -}}
     {{- $own := dir $root.Template.BasePath -}}
     {{- $isSame := eq $own (dig "metadata" "annotations" "grove.io/dependency" $own .) -}}
     {{- if and $isGrove (eq $release $root.Release.Name) (or $root.Chart.IsRoot $isSame) -}}
@@ -193,14 +193,14 @@ that use it, the chart can't see the cluster, so these checks pass.
 {{- end -}}
 {{- end }}
 
-{{/* Not empty when a pod does not follow replicas: by its variables, or because its image is of release 0.1. */}}
+{{/* Not empty when a pod does not follow replicas, because it was started with changeMembers=false. */}}
 {{- define "grove.hasPodsByHand" -}}
 {{- $root := index . 0 -}}
 {{- $set := index . 1 -}}
 {{- range $i := until (int $set.spec.replicas) -}}
   {{- $pod := lookup "v1" "Pod" $root.Release.Namespace (printf "%s-%d" $set.metadata.name $i) | default $set.spec.template -}}
   {{- range $pod.spec.containers -}}
-    {{- if and (eq .name "grove") (or (not (contains "GROVE_KUBERNETES_API" (toJson .env))) (contains ":0.1." .image)) -}}yes{{- end -}}
+    {{- if and (eq .name "grove") (not (contains "GROVE_KUBERNETES_API" (toJson .env))) -}}yes{{- end -}}
   {{- end -}}
 {{- end -}}
 {{- end }}

@@ -132,7 +132,7 @@ spec:
               value: >-
                 {{ include "grove.members" . }}
             {{- if .Values.changeMembers }}
-            # Members follow the number of replicas. No line of the settings, which an earlier release would refuse.
+            # Members follow the number of replicas.
             - name: GROVE_KUBERNETES_API
               value: $(KUBERNETES_SERVICE_HOST):$(KUBERNETES_SERVICE_PORT)
             {{- end }}
@@ -192,7 +192,7 @@ spec:
             - name: GROVE_HEAP
               value: {{ . }}
             {{- end }}
-            # Each new pod has a new address. These settings are variables, which the image of an earlier release ignores.
+            # Each new pod has a new address.
             {{- $route := "*-peer.$(POD_NAMESPACE).svc" }}
             {{- range $key, $value := dict "peer.route" $route "rejoin.ready.delay" "30s" "session.outage.grace" "75s" }}
             {{- if kindIs "invalid" (index $.Values.settings $key) }}
