@@ -65,7 +65,7 @@ class LeaseTest {
     }
 
     /** The fault of a member while a callback runs and the client reads no frames. */
-    private enum Fault {
+    enum Fault {
         CONNECTION_LOST,
         SILENT,
         OUT_OF_CONTACT
