@@ -137,7 +137,7 @@
          ArrayRecordComponent: a znode's data is an array that is never changed; wrapping it would copy or allocate. -->
     <errorprone.off>-Xep:ArrayRecordComponent:OFF</errorprone.off>
     <!-- Picocli sets a field with @Spec before it calls the command. -->
-    <errorprone.main>-Xplugin:ErrorProne ${errorprone.off} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec</errorprone.main>
+    <errorprone.main>-Xplugin:ErrorProne ${errorprone.off} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec</errorprone.main>
     <errorprone.tests>-Xplugin:ErrorProne ${errorprone.off} -Xep:NullAway:OFF -XepExcludedPaths:.*/generated-test-sources/.*</errorprone.tests>
     <errorprone.programs>${errorprone.tests} -Xep:DefaultPackage:OFF</errorprone.programs>
 

@@ -62,6 +62,7 @@ final class Branch<K extends Comparable<? super K>, V> extends Node<K, V> {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // An unchanged node is the same object.
     Node<K, V> minus(K key, boolean isRightEdge) {
         int index = indexOf(key);
         boolean isChildRightEdge = isRightEdge && isLast(index);
@@ -80,6 +81,7 @@ final class Branch<K extends Comparable<? super K>, V> extends Node<K, V> {
                 : rebalance(index, changed.join(child(index + 1)));
     }
 
+    @SuppressWarnings("ReferenceEquality") // The keys can be shared if the first key is the same object.
     private Branch<K, V> replaceChild(int index, Node<K, V> child) {
         Object[] keysAfter = child.key(0) == keys[index] ? keys : ArrayCopies.replace(keys, index, child.key(0));
         return new Branch<>(keysAfter, ArrayCopies.replace(children, index, child));

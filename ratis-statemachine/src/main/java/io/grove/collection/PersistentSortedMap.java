@@ -110,6 +110,7 @@ public final class PersistentSortedMap<K extends Comparable<? super K>, V> imple
     }
 
     /** This map without the key; this map itself if the key is absent. */
+    @SuppressWarnings("ReferenceEquality") // An unchanged node is the same object.
     public PersistentSortedMap<K, V> minus(K key) {
         if (root == null) {
             return this;

@@ -225,28 +225,26 @@ final class CreateHandler implements Handler<Command.Create> {
 
         /** The result when the znode to create exists. */
         private Result applyTo(ZnodePath path, Znode existing) {
-            switch (create.ifExists()) {
-                case KEEP -> {
-                    return draft.isAllowedByAcl(Permission.READ, existing)
+            return switch (create.ifExists()) {
+                case KEEP ->
+                    draft.isAllowedByAcl(Permission.READ, existing)
                             ? new Result.Created(path.value(), existing.stat(), CreateOutcome.KEPT)
                             : failure(Rejection.noAuth(Permission.READ, path));
-                }
-                case SET_DATA -> {
-                    if (!draft.isAllowedByAcl(Permission.WRITE, existing)) {
-                        return failure(Rejection.noAuth(Permission.WRITE, path));
-                    }
-                    Rejection rejection = QuotaCheck.rejectionOfData(draft, path, existing, create.data());
-                    if (rejection != null) {
-                        return failure(rejection);
-                    }
-                    Znode znode = draft.setData(path, create.data());
-                    return new Result.Created(path.value(), znode.stat(), CreateOutcome.DATA_SET);
-                }
-                case FAIL -> {
-                    return failure(Rejection.of(ErrorCode.NODE_EXISTS));
-                }
+                case SET_DATA -> setData(path, existing);
+                case FAIL -> failure(Rejection.of(ErrorCode.NODE_EXISTS));
+            };
+        }
+
+        private Result setData(ZnodePath path, Znode existing) {
+            if (!draft.isAllowedByAcl(Permission.WRITE, existing)) {
+                return failure(Rejection.noAuth(Permission.WRITE, path));
             }
-            throw new IllegalStateException("no way to deal with " + create.ifExists());
+            Rejection rejection = QuotaCheck.rejectionOfData(draft, path, existing, create.data());
+            if (rejection != null) {
+                return failure(rejection);
+            }
+            Znode znode = draft.setData(path, create.data());
+            return new Result.Created(path.value(), znode.stat(), CreateOutcome.DATA_SET);
         }
 
         private Result failure(Rejection rejection) {

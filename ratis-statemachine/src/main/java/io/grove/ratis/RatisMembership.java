@@ -70,6 +70,7 @@ final class RatisMembership {
         return listed().membership();
     }
 
+    @SuppressWarnings("ReferenceEquality") // Ratis replaces the object when the member list changes.
     private Listed listed() {
         RaftConfiguration configuration = division.getRaftConf();
         long committedIndex = division.getRaftLog().getLastCommittedIndex();

@@ -151,7 +151,7 @@ public final class RatisNode implements ReplicatedLog, MembershipLog, Succession
      */
     public boolean start(LongSupplier acknowledged) throws StartRejectedException {
         run(entered -> {}, acknowledged);
-        return log != LocalLog.STOPPED;
+        return !log.equals(LocalLog.STOPPED);
     }
 
     /**

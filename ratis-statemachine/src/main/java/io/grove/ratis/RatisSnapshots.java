@@ -169,6 +169,7 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // A replacement can have the same index as the damaged snapshot.
     public synchronized void replace(SnapshotInfo snapshot, String reason) {
         if (snapshot == store.latest() && !isDamaged(snapshot)) {
             LOG.error("event=snapshot_damaged index={} reason=\"{}\"", snapshot.getIndex(), reason);
@@ -180,11 +181,13 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // A replacement can have the same index as the damaged snapshot.
     public boolean isDamaged(SnapshotInfo snapshot) {
         return snapshot == damaged;
     }
 
     /** Requests a snapshot when enough entries were applied since the last one, or the last one is damaged. */
+    @SuppressWarnings("ReferenceEquality") // A replacement can have the same index as the damaged snapshot.
     void tick(long appliedIndex, MachineState state) {
         long latest = Math.max(latestIndex(), 0);
         boolean isDue = schedule.isDue(

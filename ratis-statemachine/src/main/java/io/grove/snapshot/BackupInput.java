@@ -96,7 +96,7 @@ public final class BackupInput {
 
     private static InputStream buffered(InputStream in) {
         InputStream source = new FilterInputStream(in) {
-            /** A channel's available() fails for a pipe, and gzip treats 0 as the end of a multi-member file. */
+            // A channel's available() fails for a pipe, and gzip treats 0 as the end of a multi-member file.
             @Override
             public int available() {
                 return 1;

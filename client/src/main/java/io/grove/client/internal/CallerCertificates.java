@@ -1,5 +1,6 @@
 package io.grove.client.internal;
 
+import java.util.Collections;
 import io.grove.api.internal.health.CallerRules;
 import io.grove.api.internal.health.Finding;
 import io.grove.api.internal.pem.Password;
@@ -37,7 +38,7 @@ final class CallerCertificates {
                     PemFiles.certificates(tls.trust(), Password.read(tls.trustPasswordFile(), ""));
             CallerRules.trust(tls.trust(), TrustedCas.needed(trusted, chain), now)
                     .forEach(findings::add);
-            return findings;
+            return Collections.unmodifiableList(findings);
         } catch (PemException e) {
             // Connecting reads the same files, and already reports an unusable one as TLS_FAILED.
             return List.of();

@@ -57,7 +57,7 @@ public final class LastingClient implements AutoCloseable {
      * replaced.
      */
     boolean isLast(GroveClient client) {
-        return client() == client;
+        return client().equals(client);
     }
 
     /**
@@ -95,7 +95,7 @@ public final class LastingClient implements AutoCloseable {
 
     private void renew(GroveClient expired) {
         synchronized (this) {
-            if (isClosed || isRenewing || current != expired) {
+            if (isClosed || isRenewing || !expired.equals(current)) {
                 return;
             }
             isRenewing = true;

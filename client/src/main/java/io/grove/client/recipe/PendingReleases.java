@@ -1,7 +1,8 @@
 package io.grove.client.recipe;
 
 import io.grove.client.GroveClient;
-import java.util.HashSet;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -20,7 +21,7 @@ final class PendingReleases {
     /** The hook is registered only while a release is pending, because a hook keeps its class loader alive. */
     private final Thread hook = new Thread(this::awaitAll, "grove-exit");
 
-    private final Set<CompletableFuture<?>> pending = new HashSet<>();
+    private final Set<CompletableFuture<?>> pending = Collections.newSetFromMap(new IdentityHashMap<>());
     private boolean isExiting;
     private volatile boolean hasTimedOut;
 

@@ -171,6 +171,7 @@ final class GuardedServer
      * Appends the entries, and adapts this member's role and election timer to any new member list. Must be called with
      * the division's lock.
      */
+    @SuppressWarnings("ReferenceEquality") // Ratis replaces the object when the member list changes.
     private CompletableFuture<AppendEntriesReplyProto> appendAndAdapt(
             RaftServer.Division division, AppendEntriesRequestProto request) throws IOException {
         RaftConfiguration before = division.getRaftConf();

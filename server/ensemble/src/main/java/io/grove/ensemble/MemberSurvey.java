@@ -49,7 +49,7 @@ final class MemberSurvey implements AutoCloseable {
         Map<String, CompletableFuture<@Nullable MemberStatus>> requests = new TreeMap<>();
         ids.forEach(id -> requests.put(id, client(id).status().handle((status, failure) -> status)));
         Map<String, MemberStatus> responses = new TreeMap<>();
-        requests.forEach((id, request) -> {
+        requests.forEach((String id, CompletableFuture<@Nullable MemberStatus> request) -> {
             MemberStatus status = responseTo(request);
             if (status != null) {
                 responses.put(id, status);

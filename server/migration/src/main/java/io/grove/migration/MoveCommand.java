@@ -209,10 +209,10 @@ public final class MoveCommand extends BaseCommand {
             return GroveCli.DEGRADED;
         }
         String text =
-                "A move into this ensemble has already finished, at ZooKeeper's zxid 0x%x; nothing was copied now."
-                        + " Grove matches the given data.";
+                "A move into this ensemble has already finished, at ZooKeeper's zxid 0x" + Long.toHexString(zxid)
+                        + "; nothing was copied now. Grove matches the given data.";
         output.output()
-                .result(new JsonLine().put("zxid", zxid).put("finished_before", true), zxid, text.formatted(zxid));
+                .result(new JsonLine().put("zxid", zxid).put("finished_before", true), zxid, text);
         return 0;
     }
 

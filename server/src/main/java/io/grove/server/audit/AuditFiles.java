@@ -1,5 +1,6 @@
 package io.grove.server.audit;
 
+import java.util.Collections;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -58,7 +59,7 @@ record AuditFiles(Path directory) {
             throw e.getCause();
         }
         files.sort(Comparator.comparingLong(AuditFile::begin).reversed());
-        return files;
+        return Collections.unmodifiableList(files);
     }
 
     private static @Nullable AuditFile file(Path path) throws IOException {

@@ -1,5 +1,6 @@
 package io.grove.server.audit;
 
+import java.util.Collections;
 import io.grove.access.AccessEdit;
 import io.grove.command.Change;
 import io.grove.command.Command;
@@ -172,7 +173,7 @@ public record ChangeRecords(String member) {
         }
         List<AuditRecord> records = new ArrayList<>();
         pathsByOperation.forEach((operation, paths) -> records.addAll(records(applied, client, operation, paths, "")));
-        return records;
+        return Collections.unmodifiableList(records);
     }
 
     private static String operation(Change change) {
@@ -299,7 +300,7 @@ public record ChangeRecords(String member) {
             List<String> part = paths.subList(from, Math.min(paths.size(), from + PATHS_MAX));
             records.add(record(applied, client, operation, part, detail));
         }
-        return records;
+        return Collections.unmodifiableList(records);
     }
 
     private AuditRecord record(Applied applied, Client client, String operation, List<String> paths, String detail) {

@@ -1,5 +1,6 @@
 package io.grove.server.audit;
 
+import java.util.Collections;
 import io.grove.collection.PersistentSortedMap;
 import io.grove.file.PrivateFiles;
 import io.grove.tree.SessionId;
@@ -115,7 +116,7 @@ final class ProgressFile {
                 added.add(entry);
             }
         }
-        return added;
+        return Collections.unmodifiableList(added);
     }
 
     private static byte[] encoded(byte[] header, Iterable<Map.Entry<SessionId, Long>> sessions, int count) {

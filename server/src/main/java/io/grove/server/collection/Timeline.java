@@ -1,5 +1,6 @@
 package io.grove.server.collection;
 
+import java.util.Objects;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -81,7 +82,7 @@ public final class Timeline<V> {
     /** The value at an index, where 0 is the oldest. */
     @SuppressWarnings("unchecked")
     public V value(int position) {
-        return (V) values[index(checked(position))];
+        return (V) Objects.requireNonNull(values[index(checked(position))]);
     }
 
     /** The first value of exactly this time, or null. */

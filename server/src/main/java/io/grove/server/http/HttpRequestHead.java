@@ -1,6 +1,6 @@
 package io.grove.server.http;
 
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param headers maps a lower-case header name to its value, or to null if it is missing; repeated headers are joined
  *     with commas
  */
-public record HttpRequestHead(String method, String target, UnaryOperator<@Nullable String> headers) {
+public record HttpRequestHead(String method, String target, Function<String, @Nullable String> headers) {
     /** The value of a header by its lower-case name; null if it is missing. */
     public @Nullable String header(String name) {
         return headers.apply(name);

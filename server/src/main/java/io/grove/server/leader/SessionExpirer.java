@@ -1,5 +1,6 @@
 package io.grove.server.leader;
 
+import java.util.Collections;
 import io.grove.command.Command;
 import io.grove.command.Result;
 import io.grove.machine.Applied;
@@ -196,7 +197,7 @@ public final class SessionExpirer {
                 overdue.add(new Command.CloseSession(id, Command.CloseReason.EXPIRED, lease.attachEpoch));
             }
         });
-        return overdue;
+        return Collections.unmodifiableList(overdue);
     }
 
     private long graceMs() {

@@ -200,7 +200,7 @@ public final class ReadRounds {
     }
 
     private boolean hasEndedInline(Round round, long zxid) {
-        Round[] next = new Round[1];
+        @Nullable Round[] next = new Round[1];
         try {
             if (!state.tryLocked(() -> next[0] = end(round, zxid))) {
                 return false;

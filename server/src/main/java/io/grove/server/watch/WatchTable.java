@@ -141,7 +141,7 @@ public final class WatchTable {
         for (int i = 0; i < slots.length && watches.size() < count; i++) {
             collectUnnumbered(index.path(slots[i]), watcher, watches);
         }
-        return watches;
+        return Collections.unmodifiableList(watches);
     }
 
     private static void collectUnnumbered(WatchedPath at, Watcher watcher, List<Watch> watches) {

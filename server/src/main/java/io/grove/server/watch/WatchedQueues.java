@@ -1,5 +1,6 @@
 package io.grove.server.watch;
 
+import java.util.Collections;
 import io.grove.command.Change;
 import io.grove.tree.ZnodePath;
 import java.util.HashMap;
@@ -43,6 +44,6 @@ final class WatchedQueues {
                         .forEach(moved::add);
             }
         }
-        return moved;
+        return Collections.unmodifiableSet(moved);
     }
 }

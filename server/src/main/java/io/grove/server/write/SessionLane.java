@@ -86,7 +86,7 @@ public final class SessionLane {
     }
 
     /** A read or write in the session's request queue. */
-    private interface Step {}
+    interface Step {}
 
     /** A write that is to be applied. */
     private static final class WriteStep implements Step {

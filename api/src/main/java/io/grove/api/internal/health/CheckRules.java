@@ -36,7 +36,7 @@ final class CheckRules {
 
     /** The link from one member to another; empty if the first member has not reported it. */
     Optional<MemberLink> link(String from, String to) {
-        return Stream.ofNullable(responses.get(from))
+        return Optional.ofNullable(responses.get(from)).stream()
                 .flatMap(status -> status.getChecks().getLinksList().stream())
                 .filter(link -> link.getTo().getId().equals(to))
                 .findFirst();

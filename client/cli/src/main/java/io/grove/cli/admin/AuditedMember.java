@@ -1,5 +1,6 @@
 package io.grove.cli.admin;
 
+import java.util.Collections;
 import io.grove.client.AuditOptions;
 import io.grove.client.AuditPage;
 import io.grove.client.AuditRecord;
@@ -62,7 +63,7 @@ final class AuditedMember implements AutoCloseable {
             isEnabled = page.isEnabled();
             newestToken = newest;
             failure = Optional.empty();
-            return records;
+            return Collections.unmodifiableList(records);
         } catch (CompletionException e) {
             if (!(e.getCause() instanceof GroveException rejected)) {
                 throw e;

@@ -2,6 +2,7 @@ package io.grove.cli.program;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import java.util.Collections;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -123,7 +124,7 @@ final class Processes {
                 }
             }
         }
-        return all;
+        return Collections.unmodifiableList(all);
     }
 
     /** The processes whose parent is not in the list. */

@@ -89,7 +89,7 @@ public final class Plan {
     private void read(Set<String> tops, boolean isPruning) throws InterruptedException {
         List<Subtree> subtrees = new ArrayList<>();
         for (String top :
-                tops.stream().sorted(Comparator.comparing(String::length)).toList()) {
+                tops.stream().sorted(Comparator.comparingInt(String::length)).toList()) {
             try {
                 if (!present.containsKey(top)) {
                     Subtree subtree = Subtree.read(reader, top, ReadOptions.linearizable());

@@ -152,7 +152,7 @@ final class LastingWatch implements AutoCloseable {
 
     @Override
     public void close() {
-        if (client == first) {
+        if (client.equals(first)) {
             var unused = first.removeWatches(target.path(), part);
         } else {
             client.close();

@@ -1,5 +1,6 @@
 package io.grove.client.spring;
 
+import java.util.Objects;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
@@ -53,7 +54,7 @@ record LeaderOnlyMethod(String bean, Class<?> type, Method method, String electi
                     if (singleton != null && !(singleton instanceof FactoryBean)) {
                         return of(name, singleton).stream();
                     }
-                    return Stream.ofNullable(beans.getType(name, false)).flatMap(type -> ofType(name, type).stream());
+                    return Optional.ofNullable(beans.getType(name, false)).stream().flatMap(type -> ofType(name, type).stream());
                 })
                 .toList();
     }
@@ -106,7 +107,7 @@ record LeaderOnlyMethod(String bean, Class<?> type, Method method, String electi
         boolean isOverridable = Modifier.isPublic(modifiers)
                 || Modifier.isProtected(modifiers)
                 || (declaring.getPackageName().equals(proxy.getClass().getPackageName())
-                        && declaring.getClassLoader() == proxy.getClass().getClassLoader());
+                        && Objects.equals(declaring.getClassLoader(), proxy.getClass().getClassLoader()));
         return isOverridable ? Optional.empty() : Optional.of("the bean's proxy cannot override it; make it public");
     }
 

@@ -1,5 +1,6 @@
 package io.grove.client.internal.request;
 
+import java.util.Collections;
 import io.grove.api.v1.Response;
 import io.grove.api.v1.Turn;
 import io.grove.client.GroveException;
@@ -157,7 +158,7 @@ public final class WatchRegistry {
         if (turn == Turn.TURN_COME) {
             calls.add(call(entry, WatchEvent.Type.TURN, response));
         }
-        return calls;
+        return Collections.unmodifiableList(calls);
     }
 
     private static Runnable call(Entry entry, WatchEvent.Type type, Response response) {

@@ -59,7 +59,7 @@ final class SessionConnection implements StreamAttempt.Owner {
     private final Closing closing = new Closing();
     private final OutageLog outages;
     private final FirstConnection opened;
-    private final Promise<@Nullable Void> closed;
+    private final Promise<Void> closed;
 
     private GroveException lastProblem = new GroveException(Reason.REQUEST_TIMEOUT, "no member has answered yet");
     private GroveException end = lastProblem;

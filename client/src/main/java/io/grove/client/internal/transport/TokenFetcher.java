@@ -1,5 +1,6 @@
 package io.grove.client.internal.transport;
 
+import java.util.Collections;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
 import io.grove.client.TokenSource;
@@ -92,7 +93,7 @@ public final class TokenFetcher {
             call = null;
             limit.cancel();
             task.cancel(true);
-            return waiters;
+            return Collections.unmodifiableList(waiters);
         }
     }
 }

@@ -233,7 +233,7 @@ final class RecordingClient extends UnrecordedClient {
     public CompletableFuture<Void> removeWatches(String path, WatchListener listener) {
         CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
         for (Listener recording : listeners) {
-            if (recording.path.equals(path) && recording.listener == listener) {
+            if (recording.path.equals(path) && recording.listener.equals(listener)) {
                 // Records the watch's end before removing it: no events arrive after the removal, and this thread may
                 // be slow to return from that call.
                 recorder.add(new Entry.Over(recorder.step(), name, recording.watch));

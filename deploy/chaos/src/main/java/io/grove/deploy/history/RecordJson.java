@@ -73,7 +73,7 @@ final class RecordJson {
      */
     static <T extends Record> T read(Class<T> type, Map<?, ?> object) {
         RecordComponent[] components = type.getRecordComponents();
-        Object[] values = new Object[components.length];
+        @Nullable Object[] values = new Object[components.length];
         for (int i = 0; i < components.length; i++) {
             values[i] = convert(components[i].getGenericType(), object.get(components[i].getName()));
         }

@@ -120,7 +120,7 @@ public final class ClientRoutes {
 
     private static Set<InetAddress> resolve(String host) {
         try {
-            return new HashSet<>(List.of(InetAddress.getAllByName(host)));
+            return Set.copyOf(List.of(InetAddress.getAllByName(host)));
         } catch (UnknownHostException unknown) {
             return Set.of();
         }

@@ -37,7 +37,7 @@ public final class ServerList {
     private int translate(String myId) {
         List<ServerLine> lines = new ArrayList<>();
         zoo.takeAll(ServerLine.KEY).forEach((name, value) -> parse(name, value).ifPresent(lines::add));
-        lines.sort(Comparator.comparing(line -> line.server().number()));
+        lines.sort(Comparator.comparingLong(line -> line.server().number()));
         List<Server> initialMembers = initialMembers(lines);
         Server self = self(myId, lines, initialMembers);
         Optional<String> clientPort = zoo.take("clientPort")

@@ -1,5 +1,6 @@
 package io.grove.migration.source;
 
+import java.util.Collections;
 import io.grove.migration.config.ServerConfig;
 import io.grove.migration.config.Voters;
 import io.grove.migration.config.ZooCfg;
@@ -137,7 +138,7 @@ public final class StandaloneServer implements Source {
             items.add(end());
         }
         wasStopped = isStopped;
-        return items;
+        return Collections.unmodifiableList(items);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.grove.server.endpoint.zookeeper;
 
 import static java.util.Map.entry;
 
+import java.util.Collections;
 import com.google.protobuf.ByteString;
 import io.grove.api.internal.text.JsonText;
 import io.grove.replication.Leadership;
@@ -129,7 +130,7 @@ final class HttpCommands {
                 "leader_id",
                 leader == null ? -1 : ServerNumbers.of(members, leader.id().value()));
         response.put("leader_ip", leader == null ? "" : host(leader.raftAddress()));
-        return response;
+        return Collections.unmodifiableMap(response);
     }
 
     private static String host(String address) {

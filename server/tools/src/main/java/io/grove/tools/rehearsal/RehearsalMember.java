@@ -1,5 +1,6 @@
 package io.grove.tools.rehearsal;
 
+import java.net.InetAddress;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Duration;
 import io.grove.api.v1.Closed;
@@ -47,7 +48,7 @@ public final class RehearsalMember implements AutoCloseable {
     private final Server server;
 
     private RehearsalMember(ServerCredentials credentials) throws IOException {
-        server = NettyServerBuilder.forAddress(new InetSocketAddress(HOST, 0), credentials)
+        server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.ofLiteral(HOST), 0), credentials)
                 .addService(new Reads())
                 .addService(new Sessions())
                 .build()

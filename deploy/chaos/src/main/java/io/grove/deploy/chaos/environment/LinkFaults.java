@@ -43,18 +43,19 @@ public final class LinkFaults {
      * does that has lost its connection table. New connections work.
      */
     public Revert dropConnections(List<String> victims) throws EnsembleException {
-        String rules = """
-                ip saddr != { %1$s } accept
-                tcp flags & syn == syn ct mark set %2$d
-                ct mark %2$d accept
-                drop
-                """;
         int mark = MARKS.incrementAndGet();
         for (String id : ids) {
             String senders = (victims.contains(id) ? others(id) : victims)
                     .stream().map(network::address).collect(Collectors.joining(", "));
             if (!senders.isEmpty()) {
-                network.filter(id, "meta nfproto != ipv4 accept\n" + rules.formatted(senders, mark), "");
+                String rules = """
+                        meta nfproto != ipv4 accept
+                        ip saddr != { %1$s } accept
+                        tcp flags & syn == syn ct mark set %2$d
+                        ct mark %2$d accept
+                        drop
+                        """.formatted(senders, mark);
+                network.filter(id, rules, "");
             }
         }
         return () -> {

@@ -120,8 +120,8 @@ public final class Network implements MemberEnvironment, AutoCloseable {
                 link set %1$s up txqueuelen 10000
                 route add %2$s0/25 dev %1$s src %3$s table 100
                 rule add iif lo lookup 100
-                """;
-        Tool.feed(commands.formatted(device, subnet, address(id)), "ip", "-n", prefix + id, "-batch", "-");
+                """.formatted(device, subnet, address(id));
+        Tool.feed(commands, "ip", "-n", prefix + id, "-batch", "-");
     }
 
     /** Limits the total rate at which a member sends to these members, with a queue that holds this much time. */

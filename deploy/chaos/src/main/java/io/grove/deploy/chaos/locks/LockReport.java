@@ -1,5 +1,6 @@
 package io.grove.deploy.chaos.locks;
 
+import java.util.Collections;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -34,7 +35,7 @@ final class LockReport {
             lines.add("cut %d: %s; margins in ms:%s".formatted(hostCuts, plan.title(), addMargins(result)));
         }
         result.violations().forEach(violation -> lines.add("  VIOLATION: " + violation));
-        return lines;
+        return Collections.unmodifiableList(lines);
     }
 
     private String addMargins(LockTrial.Result result) {
