@@ -25,9 +25,10 @@
       <version>${ratis.version}</version>
     </dependency>
     <dependency>
+      <!-- Ratis needs some metrics implementation, whose version affects no reproduction. 3.3.1 did not resolve. -->
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-metrics-default</artifactId>
-      <version>${ratis.version}</version>
+      <version>3.3.0</version>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
