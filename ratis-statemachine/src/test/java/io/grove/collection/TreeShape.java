@@ -37,6 +37,7 @@ final class TreeShape {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // A branch shares its children's first keys.
     private static <K extends Comparable<? super K>, V> int checkChildren(Branch<K, V> branch, boolean isRightEdge) {
         int counted = 0;
         for (int i = 0; i < branch.width(); i++) {

@@ -60,7 +60,7 @@ final class CoreCommands {
         for (String identity : identities(caller.group(1))) {
             steps.add("auth " + name + " digest \"" + identity.substring("digest:".length()) + "\"");
         }
-        return steps;
+        return List.copyOf(steps);
     }
 
     /** Translates the command into the syntax of {@link Step}. */

@@ -178,7 +178,7 @@ public final class GroveCore implements Target {
             List<String> lines = new ArrayList<>();
             lines.add("results " + several.operations().size());
             several.operations().forEach(each -> lines.add("- " + partOfSeveral(each, caller)));
-            return lines;
+            return List.copyOf(lines);
         } else if (op instanceof Op.Tree tree) {
             return tree(tree.path(), caller);
         } else if (op instanceof Op.Ephemerals ephemerals) {

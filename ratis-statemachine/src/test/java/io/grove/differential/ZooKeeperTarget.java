@@ -105,7 +105,7 @@ public final class ZooKeeperTarget implements Target {
         } else if (step.op() instanceof Op.Tree tree) {
             List<String> lines = new ArrayList<>();
             addTree(connection(step.sender()), tree.path(), lines);
-            return lines;
+            return List.copyOf(lines);
         }
         if (step.op() instanceof Op.SetQuota quota) {
             setQuota(connection(step.sender()), quota);

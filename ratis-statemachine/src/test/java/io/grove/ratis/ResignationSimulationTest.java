@@ -2,6 +2,7 @@ package io.grove.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.IdentityHashMap;
 import io.grove.ratis.transport.FollowerStatus;
 import io.grove.ratis.transport.FollowerStatus.Delivery;
 import java.util.ArrayList;
@@ -114,7 +115,7 @@ class ResignationSimulationTest {
         private final List<RaftPeerId> ids;
         private final RaftConfiguration members;
         private final CommitStall stall = new CommitStall();
-        private final Map<CompletableFuture<Boolean>, Long> trialEndsMs = new HashMap<>();
+        private final Map<CompletableFuture<Boolean>, Long> trialEndsMs = new IdentityHashMap<>();
         private final SuccessorSearch search = new SuccessorSearch(this::trialElection);
         private long nowMs;
         private long commitIndex;

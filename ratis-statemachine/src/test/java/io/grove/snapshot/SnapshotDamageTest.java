@@ -249,6 +249,7 @@ final class SnapshotDamageTest {
         return new SnapshotItem.OfSession(new SessionId(id), new OpenSession(1, new byte[0], "", false), 1, 0, 0, "");
     }
 
+    @SuppressWarnings("ReferenceEquality") // Only this one item is left out.
     private static List<SnapshotItem> without(List<SnapshotItem> items, SnapshotItem left) {
         return items.stream().filter(item -> item != left).toList();
     }

@@ -103,7 +103,7 @@ final class DamagedDirectoriesTest {
 
         void damage(Random random, ZooKeeperHistory foreign) throws IOException {
             // Only the newest files are read, so they are chosen more often.
-            File file = files.get(Math.max(random.nextInt(files.size()), random.nextInt(files.size())));
+            File file = files.get(random.ints(2, 0, files.size()).max().orElseThrow());
             Fault fault = List.of(Fault.values()).get(random.nextInt(Fault.values().length));
             String name = history.name(file);
             byte[] bytes = history.content(file);

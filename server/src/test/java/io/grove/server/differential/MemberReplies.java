@@ -52,7 +52,7 @@ final class MemberReplies {
             int after = Integer.compare(i, error.getFailedOperation());
             lines.add("- " + (after < 0 ? "undone" : after == 0 ? reason(error.getReason()) : "RUNTIME_INCONSISTENCY"));
         }
-        return lines;
+        return List.copyOf(lines);
     }
 
     static String reason(ErrorReason reason) {

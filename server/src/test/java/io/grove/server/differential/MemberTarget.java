@@ -98,7 +98,7 @@ final class MemberTarget implements Target {
             other.ask(Request.newBuilder().setExists(ExistsRequest.newBuilder().setPath("/")), false);
             lines.addAll(events(name, other.takeEvents()));
         });
-        return lines;
+        return List.copyOf(lines);
     }
 
     private void open(String name) {

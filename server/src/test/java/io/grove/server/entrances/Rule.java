@@ -231,10 +231,8 @@ enum Rule {
     },
 
     METRICS_COUNT_ONCE {
-        /**
-         * A member counts a request after responding, so a request of an earlier cell may be counted late. Several
-         * requests tell that apart from counting each one twice.
-         */
+        // A member counts a request after responding, so a request of an earlier cell may be counted late. Several
+        // requests tell that apart from counting each one twice.
         private static final int REQUESTS = 3;
 
         @Override

@@ -75,7 +75,7 @@ class SharesTest {
         Map<String, String> addresses = new HashMap<>();
         for (int i = 0; i < 2_000; i++) {
             // Use four addresses, so that the one with the most items always holds more than an eighth of them.
-            String address = "host " + Math.min(random.nextInt(4), random.nextInt(4));
+            String address = "host " + random.ints(2, 0, 4).min().orElseThrow();
             String item = (random.nextBoolean() ? "idle " : "busy ") + i;
             addresses.put(item, address);
             String loser = shares.add(new Owner(address, "user " + random.nextInt(3), random.nextInt(9)), item);

@@ -265,7 +265,7 @@ class SabotageTest {
             List<OutboundFrame> frames = new ArrayList<>(List.of(frame));
             frames.addAll(late);
             late.clear();
-            return frames;
+            return List.copyOf(frames);
         }
     }
 

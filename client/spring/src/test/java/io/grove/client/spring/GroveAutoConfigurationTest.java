@@ -120,7 +120,7 @@ class GroveAutoConfigurationTest {
         LastingClient client = other.getBean(LastingClient.class);
         var ended = client.client();
         member.endSession(ended);
-        await().atMost(SOON).until(() -> client.client() != ended);
+        await().atMost(SOON).until(() -> !client.client().equals(ended));
         assertThatThrownBy(() -> second.obtain("orders/7").unlock())
                 .isInstanceOf(ConcurrentModificationException.class);
         assertThatThrownBy(lock::unlock).isInstanceOf(IllegalMonitorStateException.class);

@@ -69,7 +69,7 @@ class EndingsTest {
         CALLS.put("connectedInTime", GroveClient::connectedInTime);
     }
 
-    private enum Ending {
+    enum Ending {
         ANSWER,
         REFUSAL,
         TIMEOUT,

@@ -24,6 +24,10 @@ class CallbackThreadsTest {
 
     @Test
     void callbackMayWaitForALaterCallback() throws InterruptedException {
+        runCallbacksThatWaitForEachOther();
+    }
+
+    private void runCallbacksThatWaitForEachOther() throws InterruptedException {
         CountDownLatch all = new CountDownLatch(MANY);
         CountDownLatch done = new CountDownLatch(MANY);
         for (int i = 0; i < MANY; i++) {
@@ -40,7 +44,7 @@ class CallbackThreadsTest {
     void threadsAreAddedWhileTheApplicationBlocksTheJdkTimer() throws InterruptedException {
         BlockedJdkTimer timer = new BlockedJdkTimer();
         try (timer) {
-            callbackMayWaitForALaterCallback();
+            runCallbacksThatWaitForEachOther();
         }
     }
 

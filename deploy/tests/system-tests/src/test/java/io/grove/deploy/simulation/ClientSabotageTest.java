@@ -229,7 +229,7 @@ class ClientSabotageTest {
             List<ConnectResponse> frames = new ArrayList<>(List.of(frame));
             frames.addAll(late);
             late.clear();
-            return frames;
+            return List.copyOf(frames);
         }
     }
 

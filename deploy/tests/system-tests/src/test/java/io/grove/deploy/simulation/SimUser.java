@@ -86,7 +86,7 @@ final class SimUser {
         client = process.start();
         GroveClient begun = client;
         begun.addSessionListener(event -> {
-            if (event == SessionEvent.EXPIRED && begun == client) {
+            if (event == SessionEvent.EXPIRED && begun.equals(client)) {
                 // Replaces the client. An expiry is not a violation: the client also reports one when no member has
                 // responded for longer than the session timeout.
                 ensemble.time.execute(this::replace);
@@ -220,7 +220,7 @@ final class SimUser {
         GroveClient of = client;
         var unused = of.addWatch("/", WatchMode.PERSISTENT_RECURSIVE, options, run.checking(left))
                 .thenAccept(done -> {
-                    if (of == client) {
+                    if (of.equals(client)) {
                         watch = left;
                     }
                 });
