@@ -1,20 +1,11 @@
 """Generates the messages of Grove's protocol from its .proto files while the package is built."""
 
-import re
 import shutil
 import tempfile
 from pathlib import Path
 from typing import Any
 
 from hatchling.builders.hooks.plugin.interface import BuildHookInterface
-
-# Matches the check by which generated code rejects a protobuf runtime older than its generator. The build removes the
-# check, leaving a serialized descriptor and the builder that reads it. The tests run those with the oldest supported
-# protobuf.
-_VERSION_CHECK = re.compile(
-    r"^from google\.protobuf import runtime_version .*\n|^_runtime_version\.ValidateProtobufRuntimeVersion\([^)]*\)\n",
-    re.MULTILINE,
-)
 
 
 class ProtocolHook(BuildHookInterface):  # type: ignore[type-arg]
@@ -50,6 +41,4 @@ def generate(protos: Path, output: Path) -> None:
     arguments = ["protoc", f"-I{protos}", f"-I{included}", f"--python_out={output}", f"--pyi_out={output}", *files]
     if protoc.main(arguments) != 0:
         raise RuntimeError("the .proto files cannot be compiled")
-    for module in output.glob("grove/v1/*_pb2.py"):
-        module.write_text(_VERSION_CHECK.sub("", module.read_text(encoding="utf-8")), encoding="utf-8")
     (output / "grove/v1/__init__.py").write_text('"""Messages of the protocol, generated from its .proto files."""\n')

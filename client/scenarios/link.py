@@ -229,7 +229,7 @@ async def apply(name: str, value: Any, link: Link, member: Member) -> None:
     elif name == "goaway":
         try:
             await asyncio.wait_for(asyncio.gather(*(it.go_away() for it in link.connections)), WAIT_SECONDS)
-        except asyncio.TimeoutError:
+        except TimeoutError:
             raise FaultError("the client keeps its connection after GOAWAY") from None
     elif name == "connectionsMax":
         if link.accepted > value:

@@ -1,7 +1,5 @@
 """A real ensemble of three processes for all tests, and a TCP proxy to it that can be cut."""
 
-from __future__ import annotations
-
 import asyncio
 import inspect
 import json
@@ -16,7 +14,6 @@ from typing import Any
 import pytest
 
 import grove
-from grove._timeout import timeout
 
 LAUNCHER = os.environ.get("GROVE", str(Path(__file__).parents[3] / "deploy/grove"))
 os.environ["GROVE"] = LAUNCHER  # The launcher for the fixtures in `grove.pytest_plugin`.
@@ -34,7 +31,7 @@ def pytest_pyfunc_call(pyfuncitem: pytest.Function) -> bool | None:
     arguments = {name: pyfuncitem.funcargs[name] for name in pyfuncitem._fixtureinfo.argnames}
 
     async def limited() -> None:
-        async with timeout(TEST_LIMIT):
+        async with asyncio.timeout(TEST_LIMIT):
             await pyfuncitem.obj(**arguments)
         left = [task for task in asyncio.all_tasks() if task.get_name().startswith("grove-")]
         assert left == []

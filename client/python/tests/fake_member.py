@@ -1,7 +1,5 @@
 """A fake member that implements the session stream, with responses that the test controls."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager

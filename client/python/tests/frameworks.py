@@ -1,6 +1,4 @@
-"""Tests the client under gunicorn, Celery and eventlet. Only `.ci/stages/python-versions` runs these tests."""
-
-from __future__ import annotations
+"""Tests the client under gunicorn, Celery and eventlet. Only the full form of the CI stage runs these tests."""
 
 import contextlib
 import os

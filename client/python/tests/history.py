@@ -1,7 +1,5 @@
 """Records what a client does and sees, for the history checker of the chaos campaigns."""
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 import json

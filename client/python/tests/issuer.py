@@ -1,7 +1,5 @@
 """Signs tokens with ES256. The standard library has no signatures, and the key protects nothing."""
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import json

@@ -1,7 +1,5 @@
 """Plays the scenarios of `client/scenarios`, whose README defines each step."""
 
-from __future__ import annotations
-
 import asyncio
 import base64
 import json
@@ -17,7 +15,6 @@ from google.protobuf import json_format
 
 import grove
 from conftest import LAUNCHER, SESSION_TIMEOUT
-from grove._timeout import timeout
 from grove.v1 import common_pb2, session_pb2, watch_pb2
 
 DIRECTORY = Path(__file__).parents[2] / "scenarios"
@@ -154,7 +151,7 @@ class Player:
         self._objects: dict[tuple[grove.Client, str], grove.Lock] = {}
         self._holders: dict[str, Holder] = {}
         self._caches: dict[str, grove.Cache] = {}
-        self._followers: dict[str, AsyncGenerator[Any, None]] = {}
+        self._followers: dict[str, AsyncGenerator[Any]] = {}
         self._reports: dict[str, list[Any]] = {}
         self._begun: dict[str, asyncio.Task[None]] = {}
         self._variables = Variables()
@@ -163,7 +160,7 @@ class Player:
         try:
             for number, step in enumerate(scenario["steps"], 1):
                 try:
-                    async with timeout(STEP_LIMIT):
+                    async with asyncio.timeout(STEP_LIMIT):
                         await self._take(step)
                 except Exception as problem:
                     raise AssertionError(f"step {number}, {str(step)[:300]}: {problem!r}") from problem

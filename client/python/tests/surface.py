@@ -5,7 +5,7 @@ import inspect
 import re
 from collections.abc import Callable, Iterator
 from types import ModuleType
-from typing import Any, TypeVar
+from typing import Any
 
 
 def is_own(thing: object) -> bool:
@@ -29,7 +29,7 @@ def of_class(name: str, kind: type) -> Iterator[str]:
     yield from (f"{name} is {base.__name__}" for base in kind.__mro__[1:-1] if "._" not in base.__module__)
     for owner in filter(is_own, kind.__mro__):
         assigned = re.findall(r"\bself\.([a-z]\w*)(?: =|:) ", inspect.getsource(owner))
-        for member in {*vars(owner), *inspect.get_annotations(owner), *assigned}:
+        for member in {*vars(owner), *inspect.get_annotations(owner), *assigned} - {"__annotate_func__"}:
             value = inspect.getattr_static(kind, member, None)
             value = getattr(value, "__func__", value)
             if inspect.isfunction(value) and is_own(value) and not re.match("_[^_]", member):
@@ -43,7 +43,7 @@ def of_module(module: ModuleType) -> Iterator[str]:
     defined = [name for name, value in vars(module).items() if getattr(value, "__module__", "") == module.__name__]
     for member in getattr(module, "__all__", defined):
         name, value = f"{module.__name__}.{member}", getattr(module, member)
-        if member.startswith("_") or isinstance(value, TypeVar) or not (is_own(value) or inspect.ismodule(value)):
+        if member.startswith("_") or not (is_own(value) or inspect.ismodule(value)):
             continue
         yield name
         if inspect.isclass(value):

@@ -1,7 +1,5 @@
 """A lock belongs to its acquisition, whichever thread or task releases it."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import contextvars

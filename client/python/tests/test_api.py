@@ -1,7 +1,5 @@
 """The typed calls, the counter, the cache, and lock handover."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 
@@ -89,12 +87,12 @@ async def test_a_request_carries_the_trace_of_its_caller() -> None:
             await client.sync()
 
 
-@pytest.mark.parametrize("has_add", [True, False])
-async def test_a_counter_misses_no_addition(grove_servers: str, has_add: bool) -> None:
+@pytest.mark.parametrize("is_accepted", [True, False])
+async def test_a_counter_misses_no_addition(grove_servers: str, is_accepted: bool) -> None:
     class Client(grove.Client):
         async def add(self, path: str, delta: int) -> int:
-            if not has_add:
-                raise grove.GroveError("feature level 1", "UNIMPLEMENTED")
+            if not is_accepted:
+                raise grove.BadArgumentsError("the member cannot parse the number", "BAD_ARGUMENTS")
             return await super().add(path, delta)
 
     async with Client(grove_servers) as one, Client(grove_servers) as two:

@@ -1,7 +1,5 @@
 """Wrong arguments fail before anything is sent: no client in this file is open, except those of the last tests."""
 
-from __future__ import annotations
-
 import inspect
 import math
 from collections.abc import Callable

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 import asyncio
 import socket
 from typing import Any
@@ -9,7 +7,6 @@ import pytest
 import grove
 from conftest import SESSION_TIMEOUT, Ensemble, line_to
 from grove import operations
-from grove._timeout import timeout
 from grove.v1.session_pb2 import Request
 from grove.v1.tree_pb2 import SetRequest
 
@@ -198,6 +195,6 @@ async def test_cleanup_survives_repeated_cancellation(grove_servers: str) -> Non
                 await client.sync()
             assert not client._linked().watches._all
             assert await client.ephemerals() == []
-        async with timeout(5), client.watch("/own") as changes:  # Much less than the session timeout.
+        async with asyncio.timeout(5), client.watch("/own") as changes:  # Much less than the session timeout.
             if await client.exists("/own"):
                 await changes.next()

@@ -1,7 +1,5 @@
 """The blocking client never waits for a thread that cannot run."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

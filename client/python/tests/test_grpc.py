@@ -1,7 +1,5 @@
 """Tests the transport against responses from proxies and other servers."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import socket

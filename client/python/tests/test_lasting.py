@@ -1,7 +1,5 @@
 """Tests a client with `lasting=True`, which opens a new session after an expiry."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncGenerator, AsyncIterator
 from contextlib import asynccontextmanager
@@ -50,7 +48,7 @@ async def scene(member: Member, servers: str) -> AsyncIterator[Scene]:
         yield Scene(member, line, client, other)
 
 
-async def until(values: AsyncGenerator[object, None], expected: object) -> None:
+async def until(values: AsyncGenerator[object], expected: object) -> None:
     while await anext(values) != expected:
         pass
 

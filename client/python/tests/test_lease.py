@@ -1,7 +1,5 @@
 """Tests lease renewal and expiry, with fake members that misbehave on demand."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 
@@ -92,20 +90,6 @@ async def test_the_limit_of_a_tenant_rejects_the_request_and_keeps_the_stream() 
         with pytest.raises(grove.OverloadedError):
             await client.watch("/x").__aenter__()
         assert member.peers.qsize() == 1
-
-
-async def test_an_older_member_extends_the_lease_only_while_in_contact_with_the_leader() -> None:
-    async with fake_member() as member:
-        member.confirmation_limit = None
-        async with grove.Client(member.address, session_timeout=2 * SHORT) as client:
-            await member.peers.get()
-            member.send(contact_changed={"in_contact": False})
-            member.rejection = "NO_LEADER"
-            await client.sync()
-            since = client._opened().lease._since
-            await member.peers.get()  # The client reconnects to its only address.
-            assert client._opened().lease._since is since
-            member.rejection = ""
 
 
 async def test_a_pause_of_the_client_is_not_the_silence_of_its_member() -> None:

@@ -1,7 +1,5 @@
 """How a client finds a member that can serve it."""
 
-from __future__ import annotations
-
 import pytest
 
 import grove

@@ -1,7 +1,5 @@
 """Runs the table of mistakes that all libraries share; the README of `client/scenarios` defines it."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import re
@@ -14,7 +12,6 @@ import pytest
 
 import grove
 from conftest import LAUNCHER
-from grove._timeout import timeout
 from scenario import DIRECTORY
 
 CASE_LIMIT = 25
@@ -52,7 +49,7 @@ async def call(settings: dict[str, str], name: str, path: str) -> None:
 async def deviation(case: dict[str, Any]) -> str | None:
     """Describe the case's outcome if it is not the expected one."""
     try:
-        async with timeout(CASE_LIMIT):
+        async with asyncio.timeout(CASE_LIMIT):
             await call(case["settings"], case["call"], case["path"])
         is_expected, outcome = not case["error"], "no error"
     except Exception as error:

@@ -1,7 +1,5 @@
 """A client without a connection gives no answers of its own, and warns."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import socket

@@ -1,7 +1,5 @@
 """The client after a fork, under gevent, and in a web service."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import json
@@ -53,8 +51,8 @@ def ask(url: str, data: bytes | None = None) -> Any:
         return json.load(response)
 
 
-def start_service(resources: contextlib.ExitStack, servers: str, python: str, installation: str) -> str:
-    environment = {**os.environ, "GROVE_SERVERS": servers, "PYTHONPATH": installation}
+def start_service(resources: contextlib.ExitStack, servers: str, python: str) -> str:
+    environment = {**os.environ, "GROVE_SERVERS": servers}
     command = [python, str(HERE.parent / "examples/service.py"), "0"]
     service = resources.enter_context(subprocess.Popen(command, env=environment, stdout=subprocess.PIPE, text=True))
     resources.callback(service.kill)
@@ -63,13 +61,10 @@ def start_service(resources: contextlib.ExitStack, servers: str, python: str, in
 
 
 async def test_the_service_outlasts_the_leader_and_its_session() -> None:
-    """One instance uses the installed package. CI gives the other one its own Python and its own installation."""
-    installations = [
-        (sys.executable, ""),
-        (os.environ.get("GROVE_OTHER_PYTHON", sys.executable), os.environ.get("GROVE_FROM_GIT", "")),
-    ]
+    """One instance uses the installed package. In CI, the other one uses an installation from Git, without grpcio."""
+    pythons = [sys.executable, os.environ.get("GROVE_OTHER_PYTHON", sys.executable)]
     with new_ensemble() as ensemble, contextlib.ExitStack() as resources:
-        urls = [start_service(resources, ensemble.servers, python, path) for python, path in installations]
+        urls = [start_service(resources, ensemble.servers, python) for python in pythons]
         assert [ask(url)["visits"] for url in urls] == [1, 2]
 
         pids = [f"{member['id']}={member['pid']}" for member in ensemble.members]

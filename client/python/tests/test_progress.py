@@ -1,7 +1,5 @@
 """Requests that break their streams, slow transfers, and GOAWAY."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 

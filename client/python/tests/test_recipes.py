@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 import asyncio
 import copy
 
@@ -268,8 +266,10 @@ async def test_waits_for_a_contender_that_it_may_not_read(grove_servers: str, pe
         await client.set_acl(hidden, [grove.AclEntry("world", "anyone", "a")])
         if permits > 1:
             await contend(client, "/x/lock-", b"slots=2")
-        client._opened().turns.are_reliable = False  # Forces the waiter to read, as after a reconnect.
         waiter = asyncio.create_task(client.semaphore("/x", permits).__aenter__())
+        while len(await client.children("/x")) <= permits:
+            pass
+        client._opened().turns.broken()  # Forces the waiter to read, as after a reconnect.
         for _ in range(12):  # Each sync lets the waiter complete one more request.
             await client.sync()
         assert not waiter.done()

@@ -1,7 +1,5 @@
 """A release completes before the process exits, and a holder detects a lost lock while the event loop is blocked."""
 
-from __future__ import annotations
-
 import asyncio
 import subprocess
 import sys

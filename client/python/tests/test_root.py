@@ -1,7 +1,5 @@
 """Tests of the client root (chroot) beyond the shared scenarios, which also run with a root."""
 
-from __future__ import annotations
-
 import pytest
 
 import grove

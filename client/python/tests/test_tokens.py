@@ -1,7 +1,5 @@
 """Tokens, secrets and closed paths."""
 
-from __future__ import annotations
-
 import asyncio
 import base64
 import hashlib

@@ -33,7 +33,7 @@ class Mixer:
             for _ in range(rounds):
                 await self._round(leaders)
 
-    async def _round(self, leaders: AsyncGenerator[bytes | None, None]) -> None:
+    async def _round(self, leaders: AsyncGenerator[bytes | None]) -> None:
         client, rw = self._client, f"{self._root}/rw"
         async with client.write_lock(rw):
             await self._check("the write lock", "inside", WRITER, lambda total: total == WRITER)

@@ -1,18 +1,14 @@
 """Checks the arguments of public calls. Messages name a wrong value's type, because the value may be a secret."""
 
-from __future__ import annotations
-
 import enum
 import math
 import numbers
 import operator
 import re
-from typing import Any, TypeVar
+from typing import Any
 
 from grove import errors
 
-T = TypeVar("T")
-E = TypeVar("E", bound=enum.Enum)
 PATH = re.compile(r"(/(?!\.\.?(/|\Z))[ -.0-~\xa0-\ud7ff\uf900-\uffef]+)+")
 """Matches every valid path except `/`."""
 
@@ -23,7 +19,7 @@ def wrong_type(name: str, value: object, expected: str) -> TypeError:
     return TypeError(f"{name} must be {expected}, not {'None' if value is None else type(value).__name__}")
 
 
-def instance(name: str, value: T, kind: Any, expected: str) -> T:
+def instance[T](name: str, value: T, kind: Any, expected: str) -> T:
     if not isinstance(value, kind):
         raise wrong_type(name, value, expected)
     return value
@@ -61,7 +57,7 @@ def data(value: bytes | None, name: str = "data") -> bytes | None:
         raise wrong_type(name, value, "bytes (convert text with str.encode)") from None
 
 
-def choice(name: str, value: E, kind: type[E]) -> Any:
+def choice[E: enum.Enum](name: str, value: E, kind: type[E]) -> Any:
     """Return the value of an enum's member."""
     if not isinstance(value, kind):
         raise wrong_type(name, value, "one of " + ", ".join(f"grove.{kind.__name__}.{each.name}" for each in kind))

@@ -1,20 +1,16 @@
 """The asyncio client behind a blocking client. Each process has its own, so that a blocking client survives a fork."""
 
-from __future__ import annotations
-
 import os
 import threading
 from collections.abc import AsyncGenerator, Callable, Coroutine, Generator
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 from grove import errors
 from grove._loop import Loop
 from grove.client import Client
 
-T = TypeVar("T")
 
-
-class PerProcess(Generic[T]):
+class PerProcess[T]:
     """A value that each process creates on first use.
 
     A forked child keeps a reference to the parent's value, so that its finalizer does not run.
@@ -117,11 +113,11 @@ class Engines:
             raise errors.ClosedError("the client is not open", "CLOSED")
         return self._all.get()
 
-    def run(self, call: Callable[[Client], Coroutine[Any, Any, T]]) -> T:
+    def run[T](self, call: Callable[[Client], Coroutine[Any, Any, T]]) -> T:
         engine = self.get()
         return engine.loop.run(call(engine.client))
 
-    def iterate(self, call: Callable[[Client], AsyncGenerator[T, Any]]) -> Generator[T, None, None]:
+    def iterate[T](self, call: Callable[[Client], AsyncGenerator[T, Any]]) -> Generator[T]:
         """Yield the values of an asynchronous generator.
 
         The event loop closes the asynchronous generator, and so its watch, when this generator is gone.

@@ -1,13 +1,10 @@
 """The locks of the blocking client. The asyncio client's locks document the behavior."""
 
-from __future__ import annotations
-
 import functools
 import math
 import time
 from collections.abc import Callable
 from types import TracebackType
-from typing import ParamSpec, TypeVar
 
 import grove
 from grove import _arguments, _lazy_bodies
@@ -17,9 +14,6 @@ from grove._held import Loss
 from grove._loop import Loop
 from grove._threads import Signal
 from grove._usage import explained_acquire
-
-T = TypeVar("T")
-P = ParamSpec("P")
 
 
 class Lost:
@@ -154,7 +148,7 @@ class Shared:
 class Lock(Shared):
     """A lock or a semaphore, which can also decorate a function."""
 
-    def __call__(self, function: Callable[P, T]) -> Callable[P, T]:
+    def __call__[T, **P](self, function: Callable[P, T]) -> Callable[P, T]:
         """Hold the lock during each call. Raises `TypeError` for coroutines and generators, which run later."""
         _lazy_bodies.reject_function(function)
 

@@ -1,7 +1,6 @@
 """The watches and recipes of the blocking client. The asyncio client's classes document the behavior."""
 
-from __future__ import annotations
-
+import asyncio
 import contextlib
 from collections.abc import Callable, Generator
 from types import TracebackType
@@ -11,7 +10,6 @@ from grove import _arguments
 from grove._blocking import Engine, Engines, PerProcess
 from grove._blocking_locks import Shared
 from grove._outage import ANSWER_GRACE
-from grove._timeout import timeout as time_limit
 
 # A member may have gone silent unnoticed. Shorter waits do not ask, so that polling causes no flood of requests.
 _CONFIRMED_WAIT = 1.0
@@ -60,11 +58,11 @@ class Watch:
     async def _next(self, timeout: float | None) -> grove.Change:
         watch = self._watch
         with contextlib.suppress(TimeoutError):
-            async with time_limit(timeout):
+            async with asyncio.timeout(timeout):
                 return await watch.next()
         if not self._client.is_connected or (timeout or 0) >= _CONFIRMED_WAIT:
             try:
-                async with time_limit(ANSWER_GRACE):
+                async with asyncio.timeout(ANSWER_GRACE):
                     await self._client._without_timeout().sync()  # The missed changes arrive before its response.
             except TimeoutError:
                 raise watch._watches.outage.timeout(f"no answer within {timeout} s") from None

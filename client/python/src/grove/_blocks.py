@@ -4,8 +4,6 @@ A thread or task does not identify an acquisition: web frameworks enter and leav
 The stack frame that contains the `with` statement does, or the exit stack that the lock was added to.
 """
 
-from __future__ import annotations
-
 import contextlib
 import contextvars
 import inspect
@@ -14,9 +12,7 @@ import sys
 import threading
 from dataclasses import dataclass
 from types import FrameType
-from typing import Generic, TypeVar
 
-T = TypeVar("T")
 _PROTOCOL_METHODS = frozenset({"__enter__", "__exit__", "__aenter__", "__aexit__"})
 _RESUMABLE = inspect.CO_GENERATOR | inspect.CO_COROUTINE | inspect.CO_ASYNC_GENERATOR
 _CONTEXT_PROBE: contextvars.ContextVar[None] = contextvars.ContextVar("grove_context_probe")
@@ -62,7 +58,7 @@ def _skip_managers(frame: FrameType | None) -> tuple[FrameType | None, object | 
     return frame, stack
 
 
-class _Block(Generic[T]):
+class _Block[T]:
     def __init__(self, site: Site, acquisition: T) -> None:
         self.acquisition = acquisition
         self.pid = os.getpid()
@@ -95,7 +91,7 @@ class _Block(Generic[T]):
         return True
 
 
-class Blocks(Generic[T]):
+class Blocks[T]:
     """The `with` blocks of one lock object that have not released their acquisitions. Thread-safe."""
 
     def __init__(self) -> None:

@@ -1,7 +1,5 @@
 """A copy of a subtree in memory, which follows its changes."""
 
-from __future__ import annotations
-
 import asyncio
 import functools
 import logging
@@ -131,7 +129,7 @@ class Cache:
         if not is_valid or not f"{path}/".startswith(f"{self._path.rstrip('/')}/"):
             raise _arguments.bad_path(path, f"is not a valid path at or below {self._path}, which this cache holds")
 
-    async def changes(self) -> AsyncGenerator[Snapshot, None]:
+    async def changes(self) -> AsyncGenerator[Snapshot]:
         """Yield the state now, and again after every change; changes in quick succession may be coalesced."""
         while True:
             known = self.snapshot()

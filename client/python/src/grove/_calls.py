@@ -1,7 +1,5 @@
 """The calls on znodes."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncGenerator, Iterable
 from typing import Any
 
@@ -86,7 +84,7 @@ class Calls(Requests):
         return await self._apply(operations.set(path, data, version=version, mzxid=mzxid))
 
     async def add(self, path: str, delta: int) -> int:
-        """Add to the number in a znode, and return the sum. Needs feature level 2; a `counter` does not."""
+        """Add to the number in a znode, and return the sum."""
         return await self._apply(operations.add(path, delta))
 
     async def delete(self, path: str, *, version: int | None = None, mzxid: int | None = None) -> None:
@@ -200,7 +198,7 @@ class Calls(Requests):
         consistency: Consistency = Consistency.SESSION,
         min_zxid: int = 0,
         at_zxid: int | None = None,
-    ) -> AsyncGenerator[Entry, None]:
+    ) -> AsyncGenerator[Entry]:
         """Yield a znode and its descendants down to `depth` levels, as of one zxid: a parent before its children."""
         read = _read(consistency, min_zxid, at_zxid)
         request = tree_pb2.ScanRequest(

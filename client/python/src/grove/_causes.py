@@ -1,7 +1,5 @@
 """Describes in plain words why a connection to a member has failed."""
 
-from __future__ import annotations
-
 import os
 import socket
 import ssl

@@ -1,7 +1,5 @@
 """What a contender requests, and how its znode encodes that. All of Grove's client libraries use this encoding."""
 
-from __future__ import annotations
-
 import enum
 import re
 from dataclasses import dataclass

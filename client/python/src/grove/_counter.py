@@ -1,7 +1,5 @@
 """A shared counter."""
 
-from __future__ import annotations
-
 import contextlib
 import re
 
@@ -42,12 +40,8 @@ class Counter:
             return 0
 
     async def _add(self, delta: int) -> int:
-        try:
+        with contextlib.suppress(errors.BadArgumentsError):  # Members accept fewer forms of a number than `get` does.
             return await self._client.add(self._path, delta)
-        except errors.GroveError as problem:
-            # Members cannot add before feature level 2, and accept fewer forms of a number than `get` does.
-            if problem.reason not in ("UNIMPLEMENTED", "BAD_ARGUMENTS"):
-                raise
         while True:
             znode = await self._client.get(self._path)
             total = self._checked(self._number(znode.data) + delta)

@@ -1,17 +1,11 @@
 """The time for which a contender waits for the holders of a lock."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import time
 from collections.abc import Awaitable
-from typing import TypeVar
 
 from grove._outage import ANSWER_GRACE
-from grove._timeout import timeout
-
-T = TypeVar("T")
 
 
 class NotFreeError(Exception):
@@ -25,13 +19,13 @@ class Deadline:
         self._seconds = seconds
         self._end = None if seconds is None else time.monotonic() + seconds
 
-    async def limit(self, acquisition: Awaitable[T], request_timeout: float | None) -> T:
+    async def limit[T](self, acquisition: Awaitable[T], request_timeout: float | None) -> T:
         """Raise `TimeoutError` if an answer is still missing after the grace period.
 
         That period begins when the event loop notices the deadline, so a blocked loop does not use it up.
         """
         loop = asyncio.get_running_loop()
-        async with timeout(request_timeout if self._seconds == 0 else None) as limit:
+        async with asyncio.timeout(request_timeout if self._seconds == 0 else None) as limit:
             if not self._seconds:
                 return await acquisition
             timer = loop.call_later(self._seconds, lambda: limit.reschedule(loop.time() + ANSWER_GRACE))
@@ -48,5 +42,5 @@ class Deadline:
     async def wait(self, change: Awaitable[object]) -> None:
         """Return after the change, or when the time is over."""
         with contextlib.suppress(TimeoutError):
-            async with timeout(None if self._end is None else self._end - time.monotonic()):
+            async with asyncio.timeout(None if self._end is None else self._end - time.monotonic()):
                 await change

@@ -1,7 +1,5 @@
 """The path of a holder's znode, as the condition of a commit."""
 
-from __future__ import annotations
-
 from typing import Any
 
 

@@ -3,8 +3,6 @@
 grpcio is not usable here: its native threads make it hang in a forked child and under gevent.
 """
 
-from __future__ import annotations
-
 import asyncio
 import base64
 import random

@@ -1,13 +1,10 @@
 """An acquired lock: how its holder learns of the loss, and how its znode is removed."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import logging
 import time
 from collections.abc import Awaitable, Callable
-from typing import TypeVar
 
 from grove import errors, operations
 from grove._calls import Calls
@@ -18,7 +15,6 @@ from grove._turns import TurnWatch
 from grove._watches import ChangeType
 from grove.model import Created
 
-T = TypeVar("T")
 _LOG = logging.getLogger("grove")
 _TRANSIENT = frozenset({"STALE_READ_REFUSED", "OVERLOADED", "NO_LEADER", "COMPACTED"})
 _FIRST_DELAY = 0.05
@@ -177,14 +173,14 @@ class OwnZnode:
                     return
                 except errors.BadVersionError:  # Another client set the data, or the name was reused.
                     mzxid = await self.mzxid()
-            except (errors.NoNodeError, errors.SessionExpiredError, errors.ClosedError):
+            except errors.NoNodeError, errors.SessionExpiredError, errors.ClosedError:
                 return
             except errors.GroveError as problem:
                 _LOG.warning("event=delete_retried path=%s reason=%r", self.path, str(problem))
                 await asyncio.sleep(_DELAY_MAX)
 
 
-async def with_retries(reads: Callable[[], Awaitable[T]], limit: float | None = None) -> T:
+async def with_retries[T](reads: Callable[[], Awaitable[T]], limit: float | None = None) -> T:
     """Run a recipe's reads, and retry them while the member's rejection is transient."""
     delay, began = _FIRST_DELAY, time.monotonic()
     while True:

@@ -1,7 +1,5 @@
 """The ephemerals that a client with `lasting=True` recreates in each new session."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import copy
@@ -114,7 +112,7 @@ class Kept:
                 if (response := await pending.answer).HasField("error"):
                     raise errors.of_answer(response.error)
                 return
-            except (errors.SessionExpiredError, errors.ClosedError):
+            except errors.SessionExpiredError, errors.ClosedError:
                 return
             except errors.GroveError as problem:
                 if problem.reason != reason:

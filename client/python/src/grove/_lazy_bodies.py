@@ -1,7 +1,5 @@
 """Rejects functions whose body runs after the call has returned, and so after a decorator has released its lock."""
 
-from __future__ import annotations
-
 import inspect
 from collections.abc import Callable
 from contextlib import AbstractAsyncContextManager, AbstractContextManager

@@ -1,7 +1,5 @@
 """How long the session is guaranteed to survive, and the heartbeats that extend this lease."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import time

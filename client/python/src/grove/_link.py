@@ -1,7 +1,5 @@
 """What outlasts a session: the watches, the state, the kept ephemerals and the background tasks."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import contextvars

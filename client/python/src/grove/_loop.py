@@ -1,7 +1,5 @@
 """The event loop of a blocking client, in a thread of its own."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import os
@@ -9,11 +7,10 @@ import selectors
 import sys
 import time
 from collections.abc import Awaitable, Callable, Coroutine
-from typing import Any, TypeVar
+from typing import Any
 
 from grove import _threads, errors
 
-T = TypeVar("T")
 _CHECK_INTERVAL = 1.0  # Waiting calls poll this often, as a call that races with `close` never completes.
 _STOP_MARGIN = 5.0
 
@@ -81,7 +78,7 @@ class Loop:
             with contextlib.suppress(RuntimeError):
                 self._loop.call_soon_threadsafe(action)
 
-    def run(self, work: Coroutine[Any, Any, T], undo: Callable[[T], None] | None = None) -> T:
+    def run[T](self, work: Coroutine[Any, Any, T], undo: Callable[[T], None] | None = None) -> T:
         """Wait for a result. An exception in the caller cancels the work; `undo` receives a result that is too late."""
         if not self.can_be_awaited:
             work.close()

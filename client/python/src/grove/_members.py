@@ -1,7 +1,5 @@
 """Which member to try next, and for how long."""
 
-from __future__ import annotations
-
 import ipaddress
 import random
 import re

@@ -1,7 +1,5 @@
 """Why a client has no connection: the last problem of each address, for error messages and for warnings."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import math

@@ -1,7 +1,5 @@
 """The contenders of a path. Contenders from all libraries form one queue, ordered by sequence number."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 from collections.abc import Iterable

@@ -1,24 +1,19 @@
 """Routes a call's request to its session, and the response back."""
 
-from __future__ import annotations
-
 import asyncio
 import copy
 import logging
 import os
 from collections.abc import AsyncGenerator, Callable
-from typing import Any, TypeVar
+from typing import Any, Self
 
 from grove import errors
 from grove._link import Link
 from grove._session import Session
-from grove._timeout import timeout
 from grove._window import Observer, Pending, is_write
 from grove.operations import Operation
 from grove.v1 import session_pb2
 
-T = TypeVar("T")
-Self = TypeVar("Self", bound="Requests")
 Trace = Callable[[dict[str, str]], object]
 
 _LOG = logging.getLogger("grove")
@@ -46,19 +41,19 @@ class Requests:
         link = self._linked()
         return self._only_session or link.session
 
-    def _without_timeout(self: Self) -> Self:
+    def _without_timeout(self) -> Self:
         """Return a view of the client whose requests have no timeout."""
         untimed = copy.copy(self)
         untimed._request_timeout = None
         return untimed
 
-    def _of_session(self: Self) -> Self:
+    def _of_session(self) -> Self:
         """Return a view of the client whose requests have no timeout, and fail when the current session ends."""
         untimed = self._without_timeout()
         untimed._only_session = self._opened()
         return untimed
 
-    async def _apply(
+    async def _apply[T](
         self, operation: Operation[T], undo: Callable[[T], None] | None = None, observer: Observer | None = None
     ) -> T:
         """Run one operation. If the caller gives up, `undo` receives the result when it arrives."""
@@ -72,7 +67,7 @@ class Requests:
             await self._request(request, undo and (lambda on_late_response: undo(result(on_late_response))), observer)
         )
 
-    async def _pages(self, name: str, listing: Any) -> AsyncGenerator[session_pb2.Response, None]:
+    async def _pages(self, name: str, listing: Any) -> AsyncGenerator[session_pb2.Response]:
         """Yield each page of a paginated request."""
         while True:
             response = await self._request(session_pb2.Request(**{name: listing}))
@@ -91,7 +86,7 @@ class Requests:
         kept = self._linked().kept
         self._add_trace(request)
         try:
-            async with timeout(self._request_timeout):
+            async with asyncio.timeout(self._request_timeout):
                 if kept and not self._only_session and not is_write(request):
                     response = await self._read_in_any_session(request)
                 else:

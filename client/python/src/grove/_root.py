@@ -1,7 +1,5 @@
 """The root (chroot) of a client. Only this module sees absolute paths: it rewrites requests, responses and events."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from typing import Any

@@ -1,7 +1,5 @@
 """Parses a client's `servers` and `root`. Messages omit any text that may contain a password."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
 

@@ -1,7 +1,5 @@
 """One session, kept across streams and members by a single task."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import logging
@@ -18,7 +16,6 @@ from grove._lease import Heartbeats, Lease
 from grove._members import Members
 from grove._outage import Outage
 from grove._stream import Stream
-from grove._timeout import timeout
 from grove._tokens import Supplier, Tokens
 from grove._turns import TurnWatches
 from grove._watches import Watches
@@ -26,7 +23,6 @@ from grove._window import Pending, Window
 from grove.v1 import common_pb2, session_pb2
 
 _LOG = logging.getLogger("grove")
-_CONTACT_GRACE = 1.0
 _REOPEN_DELAY_MAX = 0.2  # Maximum random delay before a new session, as many sessions may expire at once.
 _CONTROL_BYTES_MAX = 128
 _GOAWAY_SOON = 1.0
@@ -35,6 +31,8 @@ _PROXY_LIMIT = "a proxy probably limits the size of requests or responses (in ng
 # These errors concern the session or the stream, not the request, which is resent.
 _ENDS_STREAM = frozenset({"SESSION_EXPIRED", "SESSION_MOVED", "WRITE_OUT_OF_ORDER"})
 _RETRYABLE = frozenset({"OVERLOADED", "NO_LEADER", "OUTCOME_UNKNOWN"})
+# The member cannot serve this client until an operator changes one of them.
+_UNUSABLE = frozenset({"TLS_FAILED", "UNIMPLEMENTED"})
 _DENIES_SESSION = frozenset({"SESSION_EXPIRED", "WRONG_SECRET", "AUTH_FAILED"})
 
 
@@ -85,7 +83,7 @@ class Session:
         self.last_zxid: int = former.last_zxid if former else 0
         self.is_connected = False
         self.end: errors.GroveError | None = None
-        self._tls_failures = 0
+        self._unusable = 0  # Consecutive attempts that failed for a reason in `_UNUSABLE`.
         self._closing_since: int | None = None
         self._wake = asyncio.Event()
         self._tokens: Tokens | None = Tokens(settings.token, self._wake.set) if settings.token else None
@@ -167,8 +165,8 @@ class Session:
                 self._outage.failed(self._address, problem)
                 self._report_suspension()
                 if self._rejection or self._is_final(problem):
-                    is_tls = problem.reason == "TLS_FAILED"  # Every address has failed, each for its own reason.
-                    end = errors.TlsError(str(self._outage), problem.reason) if is_tls else problem
+                    is_everywhere = problem.reason in _UNUSABLE  # Every address has failed, each for its own reason.
+                    end = errors.GroveError.of(problem.reason, str(self._outage)) if is_everywhere else problem
                     is_left_open = False
                     return
                 if problem.reason == "OVERLOADED":
@@ -230,10 +228,10 @@ class Session:
         return self._members.failures - self._closing_since > self._members.round_length
 
     def _is_final(self, problem: errors.GroveError) -> bool:
-        self._tls_failures = self._tls_failures + 1 if problem.reason == "TLS_FAILED" else 0
+        self._unusable = self._unusable + 1 if problem.reason in _UNUSABLE else 0
         if self._credential:
             return problem.reason in _DENIES_SESSION
-        is_misconfigured = self._tls_failures >= self._members.round_length or problem.reason == "BAD_ARGUMENTS"
+        is_misconfigured = self._unusable >= self._members.round_length or problem.reason == "BAD_ARGUMENTS"
         return (self._is_first and is_misconfigured) or problem.reason == "AUTH_FAILED"
 
     def _finish(self, end: errors.GroveError) -> None:
@@ -254,10 +252,10 @@ class Session:
         self._successor, window = None, self.window
         tasks: list[asyncio.Task[None]] = []
         try:
-            heartbeats, is_confirming = await self._attach(stream)
+            heartbeats = await self._attach(stream)
             stream.call.on_bytes = lambda count: heartbeats.record_progress() if self._is_progress(count) else None
             tasks = [
-                asyncio.create_task(self._read(stream, heartbeats, is_confirming), name="grove-reader"),
+                asyncio.create_task(self._read(stream, heartbeats), name="grove-reader"),
                 asyncio.create_task(self._write(stream, heartbeats), name="grove-writer"),
                 asyncio.create_task(heartbeats.until_silent(lambda: window.find(window.large_xid)), name="grove-quiet"),
                 asyncio.create_task(self._connect_successor(stream), name="grove-handover"),
@@ -297,14 +295,14 @@ class Session:
             await asyncio.sleep(pause)
             with contextlib.suppress(errors.GroveError, TimeoutError), contextlib.ExitStack() as unused:
                 stream = unused.enter_context(contextlib.closing(self._dial(self._members.current)))
-                async with timeout(self.lease.timeout / 3):
+                async with asyncio.timeout(self.lease.timeout / 3):
                     await stream.call.connect()
                 self._successor, _ = stream, unused.pop_all()
                 return
             pause = self._members.failed(self.lease.timeout, lease=0)
 
-    async def _attach(self, stream: Stream) -> tuple[Heartbeats, bool]:
-        """Open or attach the session. The returned flag is whether the leader confirms this member's heartbeats."""
+    async def _attach(self, stream: Stream) -> Heartbeats:
+        """Open or attach the session."""
         first = session_pb2.ConnectRequest(open=self._open)
         if self._credential:
             first.attach.CopyFrom(session_pb2.Attach(session=self._credential, last_zxid_seen=self.last_zxid))
@@ -318,6 +316,9 @@ class Session:
             raise
         if self._members.is_learned and self._is_other_timeline(opened.header):
             raise stream.failure(f"belongs to another ensemble ({opened.header.cluster}), not to {self._cluster}")
+        confirmation_limit = _seconds(opened.confirmation_limit)
+        if confirmation_limit <= 0:  # Such a member would extend the lease without the leader.
+            raise stream.too_old()
         self._opened(opened)
         self.lease.confirmed(sent)
         self._follow_zone(stream, opened.zone_advice)
@@ -326,8 +327,7 @@ class Session:
             self._outage.waiting(stream.member, f"member {stream.member} has not accepted the token yet")
         else:
             self._ready()
-        interval, limit = self.lease.timeout / 3, _seconds(opened.confirmation_limit)
-        return Heartbeats(sent, interval, limit or interval), limit > 0
+        return Heartbeats(sent, self.lease.timeout / 3, confirmation_limit)
 
     def _is_other_timeline(self, header: common_pb2.ResponseHeader) -> bool:
         """Whether the ensemble has another name, or a lower zxid than the client has seen.
@@ -341,14 +341,12 @@ class Session:
             self.last_zxid = response.header.zxid
             self.watches.begin_again(self.last_zxid)
         self._credential = self._credential or response.session
-        self.turns.are_reliable = response.HasField("confirmation_limit")
         self._cluster = response.header.cluster
         self.lease.timeout = _seconds(response.timeout)
         self.window.writes_max = max(1, response.writes_in_flight_max)
         self.window.request_bytes_max = response.request_bytes_max
         self._members.served()
-        if response.HasField("confirmation_limit"):  # Members of earlier versions send no member list.
-            self._members.learn(response.members)
+        self._members.learn(response.members)
         if self._closing_since is not None:
             self._closing_since = 0
         self._saw(response.header.zxid)
@@ -382,38 +380,27 @@ class Session:
         if problem.reason == "TOKEN_EXPIRED" and self._is_first and not self.opened.done():
             self._rejection, self._closing_since = problem, 0
 
-    async def _read(self, stream: Stream, heartbeats: Heartbeats, is_confirming: bool) -> None:
-        """Process the frames of the member until it closes the session or ends the stream.
-
-        An older member (`is_confirming` is false) acknowledges heartbeats without the leader. They extend the lease
-        only while it reports contact with a leader.
-        """
-        try:
-            async with timeout(None) as without_contact:
-                while True:
-                    frame = await stream.read()
-                    heartbeats.record_progress()
-                    kind = frame.WhichOneof("frame")
-                    if kind == "items":
-                        for item in frame.items.items:
-                            self._take(item)
-                        self._wake.set()
-                    elif kind == "heartbeat_ack":
-                        self._acknowledged(frame.heartbeat_ack)
-                        if (sent := heartbeats.acknowledge()) and without_contact.when() is None:
-                            self.lease.confirmed(sent)
-                        self._follow_zone(stream, frame.heartbeat_ack.zone_advice)
-                    elif kind == "contact_changed" and not is_confirming:
-                        end = asyncio.get_running_loop().time() + min(_CONTACT_GRACE, self.lease.timeout / 3)
-                        without_contact.reschedule(None if frame.contact_changed.in_contact else end)
-                    elif kind == "closed":
-                        if self._closing_since is None:
-                            raise errors.SessionExpiredError(
-                                "the session was closed by another client", "SESSION_EXPIRED"
-                            )
-                        return
-        except TimeoutError:
-            raise stream.failure("has lost contact with the ensemble") from None
+    async def _read(self, stream: Stream, heartbeats: Heartbeats) -> None:
+        """Process the frames of the member until it closes the session or ends the stream."""
+        while True:
+            frame = await stream.read()
+            heartbeats.record_progress()
+            match frame.WhichOneof("frame"):
+                case "items":
+                    for item in frame.items.items:
+                        self._take(item)
+                    self._wake.set()
+                case "heartbeat_ack":
+                    self._acknowledged(frame.heartbeat_ack)
+                    if sent := heartbeats.acknowledge():
+                        self.lease.confirmed(sent)
+                    self._follow_zone(stream, frame.heartbeat_ack.zone_advice)
+                case "contact_changed":  # No supported member sends this frame.
+                    raise stream.too_old()
+                case "closed":
+                    if self._closing_since is None:
+                        raise errors.SessionExpiredError("the session was closed by another client", "SESSION_EXPIRED")
+                    return
 
     def _acknowledged(self, response: session_pb2.HeartbeatAck) -> None:
         self._saw(response.zxid)

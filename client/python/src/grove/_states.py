@@ -1,7 +1,5 @@
 """The state of a client's connection, and its subscribers."""
 
-from __future__ import annotations
-
 import asyncio
 import enum
 import logging
@@ -48,7 +46,7 @@ class States:
             unread.append(state)
             changed.set()
 
-    async def follow(self) -> AsyncGenerator[State, None]:
+    async def follow(self) -> AsyncGenerator[State]:
         changed = asyncio.Event()
         unread = self._subscribers[changed] = deque([self.current])
         try:

@@ -1,7 +1,6 @@
 """One stream to one member, on a connection of its own."""
 
-from __future__ import annotations
-
+import asyncio
 import ssl
 
 from google.protobuf.message import DecodeError, Message
@@ -9,7 +8,6 @@ from google.protobuf.message import DecodeError, Message
 from grove import errors
 from grove._grpc import Call
 from grove._lease import Moment
-from grove._timeout import timeout
 from grove.v1 import session_pb2
 
 
@@ -26,9 +24,9 @@ class Stream:
     ) -> tuple[session_pb2.Opened, Moment]:
         """Connect, and send the first frame. Returns the response, and when the frame was sent."""
         try:
-            async with timeout(connect_limit):
+            async with asyncio.timeout(connect_limit):
                 await self.call.connect()
-            async with timeout(open_limit):
+            async with asyncio.timeout(open_limit):
                 self.call.begin("/grove.v1.SessionService/Connect", self._metadata)
                 sent = Moment.now()
                 await self.write(first)
@@ -53,7 +51,7 @@ class Stream:
     async def unary(self, method: str, request: Message, limit: float, token: str = "") -> None:
         """Make one call of the session service instead of opening the stream, and close the connection."""
         try:
-            async with timeout(limit):
+            async with asyncio.timeout(limit):
                 await self.call.connect()
                 metadata = (("authorization", f"Bearer {token}"),) if token else self._metadata
                 self.call.begin(f"/grove.v1.SessionService/{method}", metadata)
@@ -67,6 +65,11 @@ class Stream:
     def failure(self, what: str) -> errors.GroveError:
         """Return the reason to try another member."""
         return errors.RequestTimeoutError(f"member {self.member} {what}", "REQUEST_TIMEOUT")
+
+    def too_old(self) -> errors.GroveError:
+        """Return the error of a member whose release this library does not support."""
+        step = "upgrade it to 0.3.0 first: docs/operate/upgrade.md, From a release before 0.3"
+        return errors.GroveError(f"member {self.member} is older than Grove 0.3.0; {step}", "UNIMPLEMENTED")
 
     def close(self) -> None:
         self.call.close()

@@ -3,8 +3,6 @@
 A greenlet is not enough: it survives a fork, and it sends no heartbeats while another greenlet computes.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import importlib

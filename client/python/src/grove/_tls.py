@@ -1,7 +1,5 @@
 """The certificates of a client."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import ssl
@@ -10,13 +8,11 @@ import tempfile
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import TYPE_CHECKING
+
+lazy import grpc  # Only `Tls.credentials` needs this optional dependency.
 
 from grove import _arguments, _pem, errors
 from grove._usage import with_explained_options
-
-if TYPE_CHECKING:
-    import grpc
 
 
 @with_explained_options
@@ -43,10 +39,16 @@ class Tls:
         self._read()
 
     def credentials(self) -> grpc.ChannelCredentials:
-        """Return these settings as credentials for a grpcio channel, such as a channel for administrative calls."""
-        import grpc
+        """Return these settings as credentials for a grpcio channel, such as a channel for administrative calls.
 
-        return grpc.ssl_channel_credentials(*self._read())
+        Needs grpcio, which the package's extra of that name installs.
+        """
+        try:
+            return grpc.ssl_channel_credentials(*self._read())
+        except ModuleNotFoundError as problem:
+            raise ModuleNotFoundError(
+                "Tls.credentials needs grpcio: run 'pip install grpcio'", name="grpc"
+            ) from problem
 
     def _read(self) -> tuple[bytes, bytes | None, bytes | None]:
         key = None if self.key in (None, "") else _pem.key(self.key or b"")

@@ -1,7 +1,5 @@
 """Tokens: where they come from, when they are renewed, and which one a stream has sent."""
 
-from __future__ import annotations
-
 import asyncio
 import base64
 import contextlib
@@ -16,8 +14,7 @@ import time
 from collections.abc import Awaitable, Callable
 from pathlib import Path
 
-from grove import _arguments, _pem, _threads, errors
-from grove._timeout import timeout
+from grove import _arguments, _text, _threads, errors
 from grove._window import Window
 from grove.v1 import session_pb2
 
@@ -43,9 +40,11 @@ def of_file(file: str | Path) -> Supplier:
         try:
             with path.open("rb") as opened:
                 content = opened.read(_BYTES_MAX + 1)
+            token = _text.decode(content).strip()
         except OSError as problem:
             raise _failure(f"the token file cannot be read: {problem}") from None
-        token = _pem.ascii_of(content).decode().strip()
+        except UnicodeError as problem:
+            raise _failure(f"the token file {str(path)!r} does not contain a JWT: {problem}") from None
         if len(content) > _BYTES_MAX or not _FORM.fullmatch(token):
             raise _failure(f"the token file {str(path)!r} does not contain a JWT")
         return token
@@ -100,7 +99,7 @@ class Tokens:
         while True:
             if left > 0:
                 with contextlib.suppress(TimeoutError):
-                    async with timeout(min(max(left / 3, _DELAY_MIN), _INTERVAL_MAX)):
+                    async with asyncio.timeout(min(max(left / 3, _DELAY_MIN), _INTERVAL_MAX)):
                         await self._rejected.wait()
             if left > 0 and not self._rejected.is_set():
                 delay = _DELAY_MIN
@@ -117,7 +116,7 @@ class Tokens:
     async def fetch(self) -> None:
         """Call the token function once. After a failure the earlier token still applies."""
         try:
-            async with timeout(_SUPPLIER_LIMIT):
+            async with asyncio.timeout(_SUPPLIER_LIMIT):
                 self.newest = await self._call_supplier()
         except TimeoutError:
             text = f"the token source has not answered within {_SUPPLIER_LIMIT} s"
@@ -178,5 +177,5 @@ def _seconds_left(token: str) -> float:
     """Return the time until a token expires by its own, unverified claim."""
     try:
         return float(json.loads(base64.urlsafe_b64decode(token.split(".")[1] + "=="))["exp"]) - time.time()
-    except (ValueError, TypeError, KeyError, OverflowError, RecursionError):
+    except ValueError, TypeError, KeyError, OverflowError, RecursionError:
         return math.inf  # Unknown expiry; the member decides whether the token is valid.

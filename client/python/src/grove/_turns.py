@@ -1,7 +1,5 @@
 """Implements turn watches: a member notifies a waiting contender when it gets the lock, so it needs no reads."""
 
-from __future__ import annotations
-
 import asyncio
 
 from grove.v1 import session_pb2, tree_pb2, watch_pb2
@@ -25,8 +23,6 @@ class TurnWatches:
 
     def __init__(self) -> None:
         self._all: dict[int, TurnWatch] = {}
-        self.are_reliable = False
-        """False for members of earlier versions, which see only the contenders with the same name prefix."""
 
     def add(self, watch_id: int) -> TurnWatch:
         self._all[watch_id] = TurnWatch(watch_id)
@@ -34,7 +30,7 @@ class TurnWatches:
 
     def handle_response(self, turn: TurnWatch, response: session_pb2.Response | None) -> None:
         """Handle the response to the request that creates the contender; None means that no response will arrive."""
-        reported = response.create.turn if response is not None and self.are_reliable else tree_pb2.TURN_UNSPECIFIED
+        reported = response.create.turn if response is not None else tree_pb2.TURN_UNSPECIFIED
         if reported == tree_pb2.TURN_COME:
             self._grant(turn.watch_id)
         elif reported != tree_pb2.TURN_OF_OTHERS:

@@ -1,19 +1,16 @@
 """Adds the accepted parameters to Python's error for an unknown option or a wrong number of arguments."""
 
-from __future__ import annotations
-
 import functools
 import inspect
+from annotationlib import Format
 from collections.abc import Callable
-from typing import Any, TypeVar, cast
-
-F = TypeVar("F", bound=Callable[..., Any])
-C = TypeVar("C", bound=type)
+from typing import Any, cast
 
 
-def explained(function: F, hint: str = "") -> F:
+def explained[F: Callable[..., Any]](function: F, hint: str = "") -> F:
     """Wrap a function or coroutine function. The hint replaces the list of its parameters."""
-    names = ", ".join(name for name in inspect.signature(function).parameters if name != "self")
+    signature = inspect.signature(function, annotation_format=Format.FORWARDREF)  # Its class may not be defined yet.
+    names = ", ".join(name for name in signature.parameters if name != "self")
 
     def begin(*args: Any, **kwargs: Any) -> Any:
         try:
@@ -29,7 +26,7 @@ def explained(function: F, hint: str = "") -> F:
     return cast(F, functools.wraps(function)(run if inspect.iscoroutinefunction(function) else begin))
 
 
-def with_explained_options(kind: C) -> C:
+def with_explained_options[C: type](kind: C) -> C:
     """Apply `explained` to a class's constructor, and to its methods that have keyword-only options."""
     for name, method in list(vars(kind).items()):
         if inspect.isfunction(method) and (name == "__init__" or method.__code__.co_kwonlyargcount):
@@ -37,6 +34,6 @@ def with_explained_options(kind: C) -> C:
     return kind
 
 
-def explained_acquire(function: F) -> F:
+def explained_acquire[F: Callable[..., Any]](function: F) -> F:
     """Other libraries' `acquire` takes `blocking` and `timeout`."""
     return explained(function, "pass the time limit as in client.lock(path, timeout=5); 0 does not wait")

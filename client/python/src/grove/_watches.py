@@ -1,7 +1,5 @@
 """The watches of a client, with the zxid from which each resumes after a reconnect."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import enum
@@ -12,7 +10,6 @@ from types import TracebackType
 
 from grove import errors
 from grove._outage import Outage
-from grove._timeout import timeout
 from grove._window import Pending
 from grove.model import Stat
 from grove.v1 import session_pb2, watch_pb2
@@ -78,7 +75,7 @@ class Watch:
         self._registered = asyncio.get_running_loop().create_future()
         self._watches.add(self)
         try:
-            async with timeout(self._timeout):
+            async with asyncio.timeout(self._timeout):
                 await self._registered
         except BaseException as failure:
             self._remove()
@@ -96,7 +93,7 @@ class Watch:
     def _remove(self) -> None:
         self._watches.remove(self)
 
-    async def __aiter__(self) -> AsyncGenerator[Change, None]:
+    async def __aiter__(self) -> AsyncGenerator[Change]:
         """Yield the changes until the client ends, which raises its error."""
         async with self if self._registered is None else contextlib.nullcontext():
             while True:

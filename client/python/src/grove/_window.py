@@ -1,7 +1,5 @@
 """The requests that wait to be sent and those that wait for a response, in the order of the calls."""
 
-from __future__ import annotations
-
 import asyncio
 from collections import deque
 from collections.abc import Callable

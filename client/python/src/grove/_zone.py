@@ -1,7 +1,5 @@
 """Decides when a client moves from a member outside its zone to a member inside it."""
 
-from __future__ import annotations
-
 import random
 
 _DOUBLINGS_MAX = 8

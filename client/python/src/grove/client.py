@@ -1,7 +1,5 @@
 """The client of an ensemble."""
 
-from __future__ import annotations
-
 import asyncio
 import base64
 import inspect
@@ -23,7 +21,6 @@ from grove._outage import Outage
 from grove._session import Settings
 from grove._states import State
 from grove._stream import Stream
-from grove._timeout import timeout as time_limit
 from grove._tls import Tls
 from grove._usage import with_explained_options
 from grove.model import Naming
@@ -117,7 +114,7 @@ class Client(Calls):
         """Open the session. Raises `RequestTimeoutError` when no member responds in time."""
         link = self._begin()
         try:
-            async with time_limit(self._request_timeout):
+            async with asyncio.timeout(self._request_timeout):
                 await asyncio.shield(link.session.opened)
         except BaseException as failure:
             await self.close()
@@ -175,7 +172,7 @@ class Client(Calls):
         """The state of the connection."""
         return self._linked().states.current if self._link else State.CONNECTING
 
-    def states(self) -> AsyncGenerator[State, None]:
+    def states(self) -> AsyncGenerator[State]:
         """Yield the state of the connection, now and after every change; CLOSED is the last one.
 
         When 1,000 states are unread, all are dropped except one EXPIRED.

@@ -1,18 +1,13 @@
 """The errors of the client. Catch `GroveError` for all of them, or the class of one reason."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, ClassVar
+from typing import ClassVar
 
 from google.protobuf.message import DecodeError
 from google.rpc import error_details_pb2, status_pb2
 
 from grove.v1 import common_pb2
-
-if TYPE_CHECKING:
-    from grpc import aio
 
 _PREFIX = "ERROR_REASON_"
 
@@ -121,12 +116,6 @@ def of_answer(error: common_pb2.Error) -> GroveError:
     if error.HasField("failed_operation"):
         metadata["failed_operation"] = str(error.failed_operation)
     return GroveError.of(reason, error.message, metadata)
-
-
-def of_call(failure: aio.AioRpcError, member: str) -> GroveError:
-    """Convert the failure of a call that an application has made with grpcio."""
-    details = dict(tuple(failure.trailing_metadata() or ())).get("grpc-status-details-bin", b"")
-    return _of_status(member, failure.code().name, failure.details() or "", details)
 
 
 def _of_status(member: str, code: str, text: str, details: bytes = b"") -> GroveError:

@@ -1,7 +1,5 @@
 """Values that the client takes and returns. All are immutable."""
 
-from __future__ import annotations
-
 import enum
 from collections.abc import Iterable
 from dataclasses import asdict, dataclass, field
@@ -65,7 +63,7 @@ class Naming(enum.Enum):
     """
 
     GROVE = "grove"
-    """`lock-N` and `candidate-N`: the only names that earlier versions of Grove's clients see."""
+    """`lock-N` for a lock, and `candidate-N` for an election."""
     CURATOR = "curator"
     """`lock-N`, which InterProcessMutex and LeaderSelector respect, and `latch-N`, which LeaderLatch respects."""
     KAZOO = "kazoo"

@@ -3,11 +3,9 @@
 An operation has a copy of its arguments, and can be used any number of times.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 from grove import _arguments
 from grove._fence import HolderPath, seen
@@ -15,11 +13,9 @@ from grove._usage import explained
 from grove.model import AclEntry, Created, CreateMode, CreateParents, IfExists, Stat, Znode, acl_message, frozen
 from grove.v1 import tree_pb2
 
-T = TypeVar("T", covariant=True)
-
 
 @dataclass(frozen=True, slots=True)
-class Operation(Generic[T]):
+class Operation[T]:
     """One operation; created by the functions of this module."""
 
     name: str

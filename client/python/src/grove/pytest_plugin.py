@@ -1,7 +1,5 @@
 """Fixtures with a real member. pytest finds them when this package is installed."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Iterator
 

@@ -1,14 +1,12 @@
 """Locks, leader election and groups. They share their znodes with Grove's clients in other languages."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import functools
 import time
 from collections.abc import AsyncGenerator, Callable
 from types import TracebackType
-from typing import Any, TypeVar
+from typing import Any
 
 from grove import _arguments, errors, operations
 from grove._blocks import Blocks, block_site
@@ -25,7 +23,6 @@ from grove.v1 import tree_pb2
 __all__ = ["Election", "Group", "Held", "Lock"]
 
 _POLL_INTERVAL = 0.25
-_T = TypeVar("_T")
 
 
 class Lock:
@@ -162,7 +159,7 @@ class Election(Lock):
         first = await self._first(self._client)
         return (first.data or b"") if first else None
 
-    async def leaders(self) -> AsyncGenerator[bytes | None, None]:
+    async def leaders(self) -> AsyncGenerator[bytes | None]:
         """Yield what `leader` returns, now and after every change of the leader; a short leadership may be left out.
 
         The caller does not become a candidate. The request timeout applies only to the start of the iteration.
@@ -262,14 +259,14 @@ class Group:
         """
         return self._follow(list, with_data=False)
 
-    def changes_with_data(self) -> AsyncGenerator[dict[str, bytes], None]:
+    def changes_with_data(self) -> AsyncGenerator[dict[str, bytes]]:
         """Like `changes`, but yield the data of each member by its name; empty for a member without data.
 
         Needs the permission to read each member. Setting a member's data is not a change; a cache reports that, too.
         """
         return self._follow(dict, with_data=True)
 
-    async def _follow(self, result: Callable[[dict[str, bytes]], _T], *, with_data: bool) -> AsyncGenerator[_T, None]:
+    async def _follow[T](self, result: Callable[[dict[str, bytes]], T], *, with_data: bool) -> AsyncGenerator[T]:
         untimed = Group(self._client._without_timeout(), self._path)
         async with self._client.watch(self._path or "/")._resync_each_session() as watch:
             known = None

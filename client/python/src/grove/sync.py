@@ -1,12 +1,10 @@
 """The same client without asyncio: `with grove.sync.Client(servers) as client`."""
 
-from __future__ import annotations
-
 import functools
 from collections.abc import AsyncGenerator, Awaitable, Callable, Coroutine, Generator, Iterable, Sequence
 from pathlib import Path
 from types import TracebackType
-from typing import TYPE_CHECKING, Any, Concatenate, ParamSpec, TypedDict, TypeVar
+from typing import Any, Concatenate, TypedDict, Unpack
 
 import grove
 from grove import _arguments, _servers
@@ -15,13 +13,7 @@ from grove._blocking_locks import Held, Lock, Lost
 from grove._blocking_recipes import Cache, Counter, Election, Group, Watch
 from grove._usage import with_explained_options
 
-if TYPE_CHECKING:
-    from typing_extensions import Unpack
-
 __all__ = ["Cache", "Client", "Counter", "Election", "Group", "Held", "Lock", "Lost", "Watch"]
-
-T = TypeVar("T")
-P = ParamSpec("P")
 
 
 class _Options(TypedDict, total=False):
@@ -49,7 +41,9 @@ class _CreateOptions(TypedDict, total=False):
     keep: bool
 
 
-def _waiting(method: Callable[Concatenate[Any, P], Coroutine[Any, Any, T]]) -> Callable[Concatenate[Client, P], T]:
+def _waiting[T, **P](
+    method: Callable[Concatenate[Any, P], Coroutine[Any, Any, T]],
+) -> Callable[Concatenate[Client, P], T]:
     @functools.wraps(method)
     def call(self: Client, /, *args: P.args, **kwargs: P.kwargs) -> T:
         return self._engines.run(lambda client: method(client, *args, **kwargs))
@@ -57,8 +51,8 @@ def _waiting(method: Callable[Concatenate[Any, P], Coroutine[Any, Any, T]]) -> C
     return call
 
 
-def _iterating(
-    method: Callable[Concatenate[Any, P], AsyncGenerator[T, None]],
+def _iterating[T, **P](
+    method: Callable[Concatenate[Any, P], AsyncGenerator[T]],
 ) -> Callable[Concatenate[Client, P], Generator[T]]:
     @functools.wraps(method)
     def call(self: Client, /, *args: P.args, **kwargs: P.kwargs) -> Generator[T]:
@@ -67,7 +61,7 @@ def _iterating(
     return call
 
 
-def _holding(method: Callable[Concatenate[Any, P], grove.Lock]) -> Callable[Concatenate[Client, P], Lock]:
+def _holding[**P](method: Callable[Concatenate[Any, P], grove.Lock]) -> Callable[Concatenate[Client, P], Lock]:
     @functools.wraps(method)
     def call(self: Client, /, *args: P.args, **kwargs: P.kwargs) -> Lock:
         return Lock(self._engines, lambda client: method(client, *args, **kwargs))

@@ -1,7 +1,6 @@
 """Real members for an application's tests, from an installed Grove. `grove.pytest_plugin` has fixtures for them."""
 
-from __future__ import annotations
-
+import asyncio
 import contextlib
 import json
 import os
@@ -11,16 +10,14 @@ import tempfile
 from collections.abc import Coroutine, Mapping
 from pathlib import Path
 from types import TracebackType
-from typing import Any, TypeVar
+from typing import Any
 
 from grove import _arguments, _threads, errors
 from grove._loop import Loop
 from grove._stream import Stream
-from grove._timeout import timeout
 from grove._usage import with_explained_options
 from grove.v1 import session_pb2
 
-T = TypeVar("T")
 _START_LIMIT = 120.0
 _CALL_LIMIT = 30.0
 # Runs the member until a line or the end of the input arrives, as when the test process dies, then deletes its files.
@@ -88,7 +85,7 @@ class Member:
         _run(_expire(self.servers, _arguments.integer("session_id", session_id)))
 
 
-def _run(work: Coroutine[Any, Any, T]) -> T:
+def _run[T](work: Coroutine[Any, Any, T]) -> T:
     """Run the work in a temporary loop: the calling test may run its own loop, and may check for leaked threads."""
     with contextlib.closing(Loop()) as loop:
         return loop.run(work)
@@ -97,7 +94,7 @@ def _run(work: Coroutine[Any, Any, T]) -> T:
 async def _first_line(process: subprocess.Popen[bytes]) -> bytes:
     assert process.stdout
     with contextlib.suppress(TimeoutError):
-        async with timeout(_START_LIMIT):
+        async with asyncio.timeout(_START_LIMIT):
             line = await _threads.call("grove-member", process.stdout.readline)
             return line if isinstance(line, bytes) else b""
     return b""
