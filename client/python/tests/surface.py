@@ -53,7 +53,7 @@ def of_module(module: ModuleType) -> Iterator[str]:
 
 
 if __name__ == "__main__":
-    # These are the modules that the README imports. The generated package `v1` is checked with the protos.
-    for path in ["grove", "grove.operations", "grove.sync", "grove.testing"]:
+    # These are the modules that the README shows. The generated package `v1` is checked with the protos.
+    for path in ["grove", "grove.operations", "grove.pytest_plugin", "grove.sync", "grove.testing"]:
         for line in of_module(importlib.import_module(path)):
             print(line)
