@@ -16,14 +16,12 @@ final class PeerChannels {
     private final long keepAliveMs;
     private final Function<MemberId, Member> directory;
     private final PeerDialer dialer;
-    private final PeerLoop loop;
     private final Map<Member, ManagedChannel> channels = new ConcurrentHashMap<>();
 
-    PeerChannels(long keepAliveMs, Function<MemberId, Member> directory, PeerDialer dialer, PeerLoop loop) {
+    PeerChannels(long keepAliveMs, Function<MemberId, Member> directory, PeerDialer dialer) {
         this.keepAliveMs = keepAliveMs;
         this.directory = directory;
         this.dialer = dialer;
-        this.loop = loop;
     }
 
     /**
@@ -38,16 +36,12 @@ final class PeerChannels {
     private ManagedChannel open(Member member) {
         return dialer.open(
                 member.peerAddress(),
-                options -> loop.serve(options)
+                options -> options.directExecutor()
                         .keepAliveTime(keepAliveMs, TimeUnit.MILLISECONDS)
                         .keepAliveTimeout(keepAliveMs, TimeUnit.MILLISECONDS));
     }
 
-    /** Closes the connections after the queued tasks have run, and then stops their thread. */
     void close() {
-        loop.closeWhen(() -> {
-            channels.values().forEach(ManagedChannel::shutdownNow);
-            return channels.values().stream().allMatch(ManagedChannel::isTerminated);
-        });
+        channels.values().forEach(ManagedChannel::shutdownNow);
     }
 }

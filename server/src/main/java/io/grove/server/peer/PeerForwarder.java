@@ -80,7 +80,7 @@ public final class PeerForwarder implements PeerLink, PeerStream.Listener, AutoC
                 // Members of 0.3.0 reject a stream without this flag.
                 .setGreets(true)
                 .build();
-        this.channels = new PeerChannels(config.get(Settings.KEEP_ALIVE), directory, dialer, new PeerLoop());
+        this.channels = new PeerChannels(config.get(Settings.KEEP_ALIVE), directory, dialer);
         long silenceMaxMs = config.get(Settings.ELECTION_TIMEOUT_MAX);
         this.stalls = new LinkFailures(ticker::nanos, () -> silenceMaxMs);
         this.backoff = new Backoff(ticker);

@@ -61,8 +61,7 @@ class LeaderLossTest {
         channels = new PeerChannels(
                 config.get(Settings.KEEP_ALIVE),
                 id -> config.ensemble().address(id).member(),
-                new PeerDialer(PeerTls.OFF, PeerRoute.NONE, () -> FixedSelf.anyOf("m1")),
-                new PeerLoop());
+                new PeerDialer(PeerTls.OFF, PeerRoute.NONE, () -> FixedSelf.anyOf("m1")));
         loss = new LeaderLoss(config.ensemble(), own, channels);
     }
 
