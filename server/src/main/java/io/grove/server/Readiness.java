@@ -68,12 +68,17 @@ final class Readiness implements Probe {
         }
         ReplicationStatus status = log.status();
         if (status.silentMs() >= 0 && !status.isCaughtUp()) {
-            return "has applied the log up to " + status.appliedIndex() + ", and is still catching up with the leader";
+            return "has applied the log up to " + status.appliedIndex() + ", and is still catching up with the leader"
+                    + mismatch();
         }
         if (!core.isInContact()) {
-            return "no contact with a leader"
-                    + recognition.recentMismatch().map(why -> "; " + why).orElse("");
+            return "no contact with a leader" + mismatch();
         }
         return isListening ? digests.doubt() : "its client ports are not open yet";
+    }
+
+    /** A recent rejection of a peer, which may be why this member makes no progress; empty if there is none. */
+    private String mismatch() {
+        return recognition.recentMismatch().map(why -> "; " + why).orElse("");
     }
 }

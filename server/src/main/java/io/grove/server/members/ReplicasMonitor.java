@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the rules of {@link Replicas} while a member runs, and before it stops. Any member may request a change, so
- * that this also works with a leader of an earlier release; the leader makes it, with its usual rejections, and nothing
- * is forced. Nothing changes if Kubernetes provides no replica count, or a count of zero voters.
+ * Applies the rules of {@link Replicas} while a member runs, and before it stops. Any member may request a change; the
+ * leader makes it, with its usual rejections, and nothing is forced. Nothing changes if Kubernetes provides no replica
+ * count, or a count of zero voters.
  */
 public final class ReplicasMonitor {
     /** Time between two calls of {@link #tick}. */

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Finds the roles and users that a tenant's move leaves behind. The command computes this itself, because members of
- * earlier versions report fewer omissions.
+ * Finds the roles and users that a tenant's move leaves behind. The command computes this from the policy, so
+ * that it can check again later without another copy of the tenant.
  */
 final class Omissions {
     private Omissions() {}
