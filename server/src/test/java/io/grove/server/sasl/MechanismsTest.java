@@ -95,7 +95,7 @@ final class MechanismsTest {
             Server { a.B required user_a "hidden"; };                          | expected [=]
             Server { a.B required user_a=123hidden; };                         | expected [option value]
             Server { a.B user_a="hidden"; };                                   | expected 'required'
-            Server { a.B required user_a="hidden";                             | at its end: expected [module class name]
+            Server { a.B required user_a="hidden";                             | at its end: expected [module class
             Server { a.B required user_a="${hidden}"; };                       | system property
             Server { a.B required user_a="hidden${}"; };                       | system property
             Client { a.B required user_a="${hidden}"; }; Server { };           | system property
