@@ -157,7 +157,7 @@ export class Calls implements AsyncDisposable {
     return this.#write(operations.set(path, data, conditionIn(options)), options);
   }
 
-  /** Adds to the number in an existing znode, in one write. Before feature level 2 it fails with `UNIMPLEMENTED`. */
+  /** Adds to the number in an existing znode, in one write. */
   async add(path: string, delta: bigint | number, options: CallOptions = {}): Promise<Added> {
     checkCall("add", arguments, { path: PATH, delta: DELTA, options: CALL_OPTIONS });
     return this.#write(operations.add(path, delta), options);

@@ -1,5 +1,5 @@
 import type { Address } from "./address.js";
-import { ClosedError, GroveError, isBreak, rejectionOf, SessionExpiredError, TlsError } from "./errors.js";
+import { ClosedError, errorOf, GroveError, isBreak, rejectionOf, SessionExpiredError, tooOld } from "./errors.js";
 import type { ZoneAdvice } from "./generated/grove/v1/common.js";
 import type { ConnectResponse, Item, Opened, Response } from "./generated/grove/v1/session.js";
 import { Heartbeats } from "./heartbeats.js";
@@ -20,6 +20,8 @@ import { Watches } from "./watches.js";
 import { Pending, type Operation } from "./window.js";
 
 const ENDS_SESSION = new Set(["SESSION_EXPIRED", "WRONG_SECRET", "AUTH_FAILED"]);
+/** The member cannot serve this client until an operator changes one of them. */
+const UNUSABLE = new Set(["TLS_FAILED", "UNIMPLEMENTED"]);
 const STALLS_MAX = 5;
 const PROXY_HINT = "a proxy probably limits the size of requests or responses (in nginx: client_max_body_size)";
 const GOAWAY_MS = { early: 1_000, step: 250, max: 60_000 };
@@ -36,20 +38,14 @@ export class Connection {
   readonly states: States;
   /** Called when a new session has replaced an expired one, before a member has opened it. */
   renewed = (): void => undefined;
-  /**
-   * Whether the most recent member, when it grants a lock, considers contenders with any znode name prefix. Older
-   * members do not.
-   */
-  knowsAllContenders = false;
   session: Session;
   readonly watches = new Watches((...request) => this.#sendOfStream(...request));
+  readonly #opening = Promise.withResolvers<undefined>();
   /** Settled when the session is open, or has ended before. */
-  readonly opened: Promise<void>;
+  readonly opened: Promise<void> = this.#opening.promise;
   /** Aborted with the causing error when the last session has ended. */
   readonly end = sharedController();
   readonly #outage: Outage;
-  #confirmOpened!: () => void;
-  #rejectOpened!: (why: GroveError) => void;
   readonly #members: Members;
   #cluster: string | undefined;
   #lastZxid = 0n;
@@ -61,10 +57,7 @@ export class Connection {
   /** The stream is authenticated, and accepts requests. */
   #isReady = false;
   #wasReady = false;
-  /**
-   * Whether the last stream could have served requests: it was authenticated, and its member reported no loss of
-   * contact with the ensemble.
-   */
+  /** Whether the last stream could have served requests, because it was authenticated. */
   #couldServe = false;
   #moveDelayMs = 0;
   #moveTimer: NodeJS.Timeout | undefined;
@@ -88,10 +81,6 @@ export class Connection {
     this.#outage = new Outage(settings.members.configured, settings.log);
     this.session = new Session(settings.sessionTimeoutMs, settings.root);
     this.#tokens = settings.token && new Tokens(settings.token, () => this.#wake());
-    this.opened = new Promise((resolve, reject) => {
-      this.#confirmOpened = resolve;
-      this.#rejectOpened = reject;
-    });
     this.opened.catch(() => undefined); // Avoids an unhandled rejection if no caller waits any longer.
     this.#task = this.#run().then(
       (end) => this.#finish(this.#rejection ?? end),
@@ -246,8 +235,8 @@ export class Connection {
 
   /** Returns the error with which a final problem ends the session. */
   #endAfter(problem: GroveError): GroveError {
-    if (problem.reason === "TLS_FAILED") {
-      return new TlsError(this.problem, "TLS_FAILED"); // TLS has failed at every address.
+    if (UNUSABLE.has(problem.reason)) {
+      return errorOf(problem.reason, this.problem); // Every address has failed, each for its own reason.
     }
     return problem.reason === "WRONG_SECRET" ? new SessionExpiredError(problem.message, "SESSION_EXPIRED") : problem;
   }
@@ -257,9 +246,7 @@ export class Connection {
       return reason === "AUTH_FAILED" && this.#members.current.isConfigured; // Retry any other failure to reopen.
     }
     if (!this.session.credential) {
-      return reason === "TLS_FAILED"
-        ? this.#members.recordTlsFailure()
-        : ["BAD_ARGUMENTS", "AUTH_FAILED"].includes(reason);
+      return UNUSABLE.has(reason) ? this.#members.recordUnusable() : ["BAD_ARGUMENTS", "AUTH_FAILED"].includes(reason);
     }
     if (!ENDS_SESSION.has(reason)) {
       return false;
@@ -290,7 +277,7 @@ export class Connection {
     this.end.abort(end);
     this.session.end(end);
     this.watches.end(end);
-    this.#rejectOpened(end);
+    this.#opening.reject(end);
   }
 
   /** Opens a stream to this member and uses it until the session is closed; is rejected when the stream ends before. */
@@ -353,6 +340,10 @@ export class Connection {
     if (isOtherTimeline && !isConfigured) {
       throw new GroveError(`member ${text} belongs to another ensemble: ${String(cluster)} at zxid ${String(zxid)}`);
     }
+    const limitMs = millisecondsOf(response.confirmationLimit);
+    if (limitMs <= 0) {
+      throw tooOld(text); // Such a member would extend the lease without the leader.
+    }
     if (isOtherTimeline && !session.credential && this.#wasReady) {
       this.#lastZxid = zxid; // The ensemble was recreated, so the zxids seen so far are meaningless.
       this.watches.restart(zxid);
@@ -367,8 +358,6 @@ export class Connection {
     this.#saw(zxid);
     this.#hasSentClose = false;
     this.#wasServed = true;
-    const limitMs = millisecondsOf(response.confirmationLimit);
-    this.knowsAllContenders = limitMs > 0;
     this.#heartbeats = new Heartbeats(stream, session.lease, requestedAt, limitMs, session.window);
     this.#followZone(response.zoneAdvice);
     void this.#moveAtGoaway(stream);
@@ -404,7 +393,7 @@ export class Connection {
       this.#isReady = this.#wasReady = this.#couldServe = true;
       this.#outage.connected(this.#members.current.text);
       this.states.connected(this.#members.current.text, this.session.id);
-      this.#confirmOpened();
+      this.#opening.resolve(undefined);
     }
   }
 
@@ -444,9 +433,7 @@ export class Connection {
         this.#followZone(frame.value.zoneAdvice);
         break;
       case "contactChanged":
-        this.#couldServe &&= frame.value.inContact;
-        heartbeats.contactChanged(frame.value.inContact);
-        break;
+        throw tooOld(this.#members.current.text); // No supported member sends this frame.
       case "closed":
         if (!this.#closing) {
           throw new SessionExpiredError("the session was closed by another client", "SESSION_EXPIRED");

@@ -94,11 +94,7 @@ class QueueEntry {
     };
     try {
       const response = (await session.request({ $case: "create", value }, signal, undo)).result;
-      if (connection.knowsAllContenders) {
-        turn.handleResponse(valueOf(response, "create").turn);
-      } else {
-        turn.end();
-      }
+      turn.handleResponse(valueOf(response, "create").turn);
       return new QueueEntry(session, path, claim, result(response), turn, signal);
     } catch (failure) {
       turn.end();

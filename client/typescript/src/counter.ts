@@ -36,12 +36,10 @@ export class Counter {
         return sum;
       },
     };
-    // The step to try after each kind of rejection, none of which has changed anything. Before feature level 2, members
-    // reject `add` as UNIMPLEMENTED.
+    // The step to try after each kind of rejection, none of which has changed anything.
     const after: Partial<Record<string, () => Promise<bigint>>> = {
       NO_NODE: steps.create,
       NODE_EXISTS: steps.add,
-      UNIMPLEMENTED: steps.readAndSet,
       BAD_VERSION: steps.readAndSet,
       BAD_ARGUMENTS: steps.readAndSet,
     };

@@ -164,6 +164,12 @@ export async function unlessFailed<T>(kind: Kind, call: Promise<T>, signal?: Abo
   }
 }
 
+/** Returns the error of a member whose release this library does not support. */
+export function tooOld(member: string): GroveError {
+  const step = "upgrade it to 0.3.0 first: docs/operate/upgrade.md, From a release before 0.3";
+  return errorOf("UNIMPLEMENTED", `member ${member} is older than Grove 0.3.0; ${step}`);
+}
+
 /** Converts the rejection of one request. */
 export function rejectionOf(error: Refusal, isWrite = false): GroveError {
   const name = ErrorReason[error.reason] as string | undefined; // Undefined for a reason of a later protocol version.

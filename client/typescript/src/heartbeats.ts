@@ -1,19 +1,13 @@
 import { now, type Lease, type Moment } from "./lease.js";
 import type { Stream } from "./stream.js";
 
-const CONTACT_GRACE_MS = 1_000;
-
 /** The heartbeats of one stream: they extend the lease, and detect an unresponsive member. */
 export class Heartbeats {
   /** The send times of the unacknowledged heartbeats. */
   readonly #waiting: Moment[] = [];
   #timer: NodeJS.Timeout;
-  #isInContact = true;
 
-  /**
-   * `requestedAt` is when the open or attach was sent. `confirmationLimitMs` is 0 for a member of an earlier version,
-   * which acknowledges heartbeats without the leader, and reports when it has no contact with a leader.
-   */
+  /** `requestedAt` is when the open or attach was sent. */
   constructor(
     private readonly stream: Stream,
     private readonly lease: Lease,
@@ -29,17 +23,8 @@ export class Heartbeats {
   /** The oldest heartbeat was acknowledged. */
   acknowledge(): void {
     const sent = this.#waiting.shift();
-    if (sent && this.#isInContact) {
+    if (sent) {
       this.lease.confirmed(sent);
-    }
-    this.#expect();
-  }
-
-  contactChanged(isInContact: boolean): void {
-    this.#isInContact = isInContact;
-    if (!isInContact) {
-      const graceMs = Math.min(CONTACT_GRACE_MS, this.lease.timeoutMs / 3);
-      this.stream.timeout.limit(graceMs, "has lost contact with the ensemble");
     }
     this.#expect();
   }
@@ -58,18 +43,13 @@ export class Heartbeats {
     const sent = now();
     this.stream.write({ $case: "heartbeat", value: { acknowledgedWriteNumber: this.window.acknowledged } });
     this.#timer = this.#beatAfter(sent);
-    if (this.#waiting.push(sent) === 1 && this.confirmationLimitMs > 0) {
+    if (this.#waiting.push(sent) === 1) {
       this.#expect();
     }
   }
 
   #expect(): void {
-    if (!this.#isInContact) {
-      return;
-    }
-    if (this.confirmationLimitMs === 0) {
-      this.stream.timeout.limitSilence((this.lease.timeoutMs * 2) / 3);
-    } else if (this.#waiting.length > 0) {
+    if (this.#waiting.length > 0) {
       // During an upload, a member sends a WINDOW_UPDATE only after each 512 KiB.
       const uploadMs = this.window.hasLargeInFlight ? this.lease.timeoutMs / 2 : 0;
       // A proxy sends control frames even if its member is dead, so they count as a sign of life only during an upload.

@@ -4,7 +4,6 @@
  * @packageDocumentation
  */
 /// <reference lib="esnext.disposable" preserve="true" />
-import "./disposal.js";
 
 export type { ReadResult } from "./batch.js";
 export type { CacheChange, CachedZnode, TreeCache } from "./cache.js";

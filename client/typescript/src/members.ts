@@ -21,7 +21,7 @@ export class Members {
   #current: Address;
   /** Learned addresses that do not know the session. */
   readonly #deniers = new Set<Address>();
-  readonly #untrusted = new Set<Address>();
+  readonly #unusable = new Set<Address>();
   #inZone: Address[] = [];
   readonly #zone = new ZoneReturn();
   #isServing = false;
@@ -57,7 +57,7 @@ export class Members {
     this.#deniers.clear();
   }
 
-  /** Learns the current member's member list. An empty list, as from an earlier version, is ignored. */
+  /** Learns the current member's member list. It is empty, and ignored, if the client may not read it. */
   learn(texts: readonly string[]): void {
     if (!this.isLearning || texts.length === 0) {
       return;
@@ -91,10 +91,10 @@ export class Members {
     return this.#deniers.size > this.#named / 2 && this.rounds > 0;
   }
 
-  /** TLS has failed with the current address. Returns whether it has failed with all configured addresses. */
-  recordTlsFailure(): boolean {
-    this.#untrusted.add(this.#current);
-    return this.#configured.every((address) => this.#untrusted.has(address));
+  /** TLS has failed at the current address, or its member is too old. Returns whether no configured address is left. */
+  recordUnusable(): boolean {
+    this.#unusable.add(this.#current);
+    return this.#configured.every((address) => this.#unusable.has(address));
   }
 
   /**

@@ -87,7 +87,7 @@ export function set(path: string, data: Data, condition: Condition = {}): Operat
   return { request: { $case: "set", value }, result: (response) => statOf(valueOf(response, "set").stat) };
 }
 
-/** Adds to the number stored in a znode as decimal text; no data is treated as 0. Needs feature level 2. */
+/** Adds to the number stored in a znode as decimal text; no data is treated as 0. */
 export function add(path: string, delta: bigint | number): Operation<Added> {
   checkCall("operations.add", arguments, { path: PATH, delta: DELTA });
   const value = AddRequest.fromPartial({ path: text(path), delta: signed64(delta) });

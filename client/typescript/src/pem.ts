@@ -1,9 +1,9 @@
-import { X509Certificate } from "node:crypto";
+import { createPrivateKey, X509Certificate } from "node:crypto";
 import { existsSync, readFileSync, type PathLike } from "node:fs";
 
 import { isSecret } from "./secrets.js";
+import { SAVE_AS_UTF8, utf8Text } from "./utf8.js";
 
-const PLAIN_KEY = /-BEGIN (RSA |EC )?PRIVATE KEY-+\s+(?!\s|Proc-Type)/;
 const STORES = "a key store with 'openssl pkcs12 -nodes', after 'keytool -importkeystore' for JKS";
 
 /** Whether this is file content rather than a file name: only content has a PEM header or, in DER, zero bytes. */
@@ -28,26 +28,27 @@ export function nameOf(source: PathLike): string {
 /** Reads certificates from PEM or DER, and returns them in PEM. @internal */
 export function readCertificates(file: PathLike): string {
   const content = contentOf(file);
-  const text = ascii(content);
+  const text = utf8Text(content);
   try {
-    return text.includes("CERTIFICATE-----") ? text : new X509Certificate(content).toString();
+    return text?.includes("CERTIFICATE-----") ? text : new X509Certificate(content).toString();
   } catch (cause) {
-    const advice = `convert PKCS #7 with 'openssl pkcs7 -print_certs', and ${STORES}`;
+    const advice = adviceFor(text, "PKCS #7 with 'openssl pkcs7 -print_certs'");
     throw new Error(`${nameOf(file)} has no certificate in PEM or DER: ${advice}`, { cause });
   }
 }
 
 /** Reads a private key in PEM. @internal */
 export function readKey(file: PathLike): string {
-  const text = ascii(contentOf(file));
-  if (!PLAIN_KEY.test(text)) {
-    const advice = `convert DER or an encrypted key with 'openssl pkey', and ${STORES}`;
-    throw new Error(`${nameOf(file)} has no unencrypted private key in PEM: ${advice}`);
+  const text = utf8Text(contentOf(file));
+  try {
+    return createPrivateKey(text ?? "").export({ type: "pkcs8", format: "pem" });
+  } catch (cause) {
+    const advice = adviceFor(text, "DER or an encrypted key with 'openssl pkey'");
+    throw new Error(`${nameOf(file)} has no unencrypted private key in PEM: ${advice}`, { cause });
   }
-  return text;
 }
 
-/** Drops byte order marks and the zeros of UTF-16: PEM itself is ASCII. @internal */
-export function ascii(content: Buffer): string {
-  return Buffer.from(content.filter((byte) => byte > 0 && byte < 0x80)).toString();
+function adviceFor(text: string | undefined, conversion: string): string {
+  const advice = `convert ${conversion}, and ${STORES}`;
+  return text === undefined ? `${SAVE_AS_UTF8}, or ${advice}` : advice;
 }

@@ -31,10 +31,9 @@ export interface StreamEvents {
  * closed, and its other features are not needed here: load balancing, retries and shared connections.
  */
 export class Stream {
+  readonly #end = Promise.withResolvers<undefined>();
   /** Resolves after `finish`; is rejected when the stream breaks. */
-  readonly ended: Promise<void>;
-  #resolve!: () => void;
-  #reject!: (why: unknown) => void;
+  readonly ended: Promise<void> = this.#end.promise;
   /** Resolves when the socket is closed, after `ended`. */
   readonly closed: Promise<void>;
   /** Resolves when the peer asks for a new connection with a graceful GOAWAY. The call continues meanwhile. */
@@ -59,10 +58,6 @@ export class Stream {
     headers: Readonly<Record<string, string>>,
     private readonly events: StreamEvents,
   ) {
-    this.ended = new Promise((resolve, reject) => {
-      this.#resolve = resolve;
-      this.#reject = reject;
-    });
     this.timeout = new ConnectionTimeout(socket, (what) => this.fail(this.#timeoutError(what)));
     const settings = { enablePush: false, initialWindowSize: WINDOW_BYTES };
     this.closed = new Promise((resolve) => socket.once("close", () => resolve()));
@@ -139,12 +134,12 @@ export class Stream {
 
   finish(): void {
     this.#over();
-    this.#resolve();
+    this.#end.resolve(undefined);
   }
 
   fail(why: unknown): void {
     this.#over();
-    this.#reject(why);
+    this.#end.reject(why);
   }
 
   #broke(failure: Error): void {

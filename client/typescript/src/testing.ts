@@ -3,7 +3,6 @@
  *
  * @packageDocumentation
  */
-import "./disposal.js";
 
 import { after as afterTests } from "node:test";
 

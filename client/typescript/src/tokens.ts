@@ -3,8 +3,8 @@ import { buffer } from "node:stream/consumers";
 
 import { AuthFailedError, GroveError, RequestTimeoutError } from "./errors.js";
 import type { Requests } from "./generated/grove/v1/session.js";
-import { ascii } from "./pem.js";
 import { isSecret } from "./secrets.js";
+import { SAVE_AS_UTF8, utf8Text } from "./utf8.js";
 import { pause, waitFor } from "./waiting.js";
 import type { Window } from "./window.js";
 
@@ -30,7 +30,10 @@ export function tokenOfFile(file: string): TokenSupplier {
         isSecret(file) ? advice : `the token file ${JSON.stringify(file)} cannot be read: ${String(problem)}`,
       );
     }
-    const token = ascii(content).trim();
+    const token = utf8Text(content)?.trim();
+    if (token === undefined) {
+      throw failure(`the token file ${JSON.stringify(file)} does not contain a JWT: ${SAVE_AS_UTF8}`);
+    }
     if (content.length > BYTES_MAX || !FORM.test(token)) {
       throw failure(`the token file ${JSON.stringify(file)} does not contain a JWT`);
     }

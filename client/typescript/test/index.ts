@@ -3,6 +3,7 @@ import "./addresses.test.js";
 import "./arguments.test.js";
 import "./imports.test.js";
 import "./lease.test.js";
+import "./old-members.test.js";
 import "./outage.test.js";
 import "./timeout.test.js";
 import "./progress.test.js";

@@ -9,10 +9,8 @@ import { ROOT } from "./paths.js";
 import { compile, COMPILERS, examples, node, PROJECTS, runExample, writeSources } from "./installed.js";
 
 const FIRST = "Grove for TypeScript and JavaScript";
-/** Makes a newer Node load packages like versions before 20.19, which cannot require an ES module. */
-const AS_OLD_NODE = ["--no-experimental-require-module"].filter((flag) =>
-  process.allowedNodeEnvironmentFlags.has(flag),
-);
+/** Makes Node load the CommonJS copy, as Jest does. */
+const AS_JEST = ["--no-require-module"];
 const COMMON_JS = `
 import { Client, NoNodeError, operations } from "grove-client";
 import { useGrove } from "grove-client/testing";
@@ -49,7 +47,7 @@ for (const [place, project] of PROJECTS.entries()) {
       /^holds the lock with token \d+\n.*\nthe queue is ours\n/s,
     );
     assert.match(await runExample(project, "Logs and traces", supplied), /^event=connected .*^event=closed /ms);
-    for (const options of [[], AS_OLD_NODE]) {
+    for (const options of [[], AS_JEST]) {
       assert.match(await runExample(project, "CommonJS", { ...supplied, options }), /^\d+n\n$/);
     }
     const licence = join(project, "node_modules/grove-client/LICENSE");
@@ -94,7 +92,7 @@ for (const project of PROJECTS.slice(0, 1)) {
       writeFileSync(join(directory, "package.json"), "{}");
       writeFileSync(join(directory, "main.ts"), COMMON_JS);
       await compile(tsc, directory, "--module", "commonjs", "main.ts");
-      for (const options of [[], AS_OLD_NODE]) {
+      for (const options of [[], AS_JEST]) {
         assert.equal(await node(directory, ...options, "main.js", servers().join()), "true true function\n");
       }
     });

@@ -64,14 +64,6 @@ void test("a client redials its only address when a heartbeat gets no response",
   assert.ok(await client.exists("/"));
 });
 
-void test("a client redials its only member if that older member loses leader contact", LIMIT, async () => {
-  await using member = await PlayedMember.start({ timeoutMs: 900, confirmationLimitMs: 0 });
-  await using client = await Client.connect(member.address);
-  member.send({ $case: "contactChanged", value: { inContact: false } });
-  await once(member, "attach");
-  assert.ok(await client.exists("/"));
-});
-
 void test("a pause of the client's own process is not the member's silence", LIMIT, async () => {
   await using member = await PlayedMember.start({ timeoutMs: 1_500, confirmationLimitMs: 600 });
   await using client = await Client.connect(member.address);
@@ -139,10 +131,10 @@ void test("a write beyond the limit of a tenant fails, and is not repeated", LIM
   assert.equal(member.connections, 1);
 });
 
-void test("a counter falls back to get and set if members do not support add", LIMIT, async () => {
+void test("a counter falls back to get and set if the member cannot parse the number", LIMIT, async () => {
   await using member = await PlayedMember.start();
   await using client = await Client.connect(member.address);
-  for (const reason of [ErrorReason.ERROR_REASON_UNIMPLEMENTED, ErrorReason.ERROR_REASON_BAD_VERSION]) {
+  for (const reason of [ErrorReason.ERROR_REASON_BAD_ARGUMENTS, ErrorReason.ERROR_REASON_BAD_VERSION]) {
     member.responsesToWrites.push({ $case: "error", value: { reason } });
     member.responsesToReads.push({ $case: "get", value: { data: Buffer.from("\uFEFF 40\n"), stat: { mzxid: 9n } } });
   }

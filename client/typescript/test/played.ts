@@ -19,7 +19,7 @@ function durationOf(milliseconds: number): Opened["timeout"] {
 /** A fake member. It emits an event for each frame and request that it receives, and grants every lock. */
 export class PlayedMember extends EventEmitter implements AsyncDisposable {
   timeoutMs = 30_000;
-  /** The announced time limit for a leader to confirm a heartbeat; 0 simulates an older version. */
+  /** The announced time limit for a leader to confirm a heartbeat; 0 simulates a member that is too old. */
   confirmationLimitMs = 30_000;
   cluster = "own";
   members: string[] = [];
@@ -53,7 +53,7 @@ export class PlayedMember extends EventEmitter implements AsyncDisposable {
       member.connections++;
       member.#sockets.add(socket);
     });
-    member.#server.on("stream", (stream) => member.#serve(stream));
+    member.#server.on("session", (session) => session.on("stream", (stream) => member.#serve(stream)));
     await once(member.#server.listen(0, "127.0.0.1"), "listening");
     return member;
   }

@@ -286,8 +286,7 @@ class Player {
       const events: Json[] = [];
       for (let count = (step["result"] as Json[]).length; count > 0; count--) {
         const change = await this.#watches.get(step["events"])?.next();
-        assert.ok(change?.value);
-        events.push(eventOf(change.value));
+        events.push(eventOf(change?.value ?? assert.fail("the watch has ended")));
       }
       return events;
     }

@@ -26,12 +26,27 @@ void test("connects only to members that it trusts", async (t) => {
   await rejects({ ...tls, key: file("other.key") }, /the key does not match the certificate/);
 
   writeFileSync(file("ca.der"), new X509Certificate(readFileSync(tls.ca)).raw);
-  const both = "\uFEFF" + readFileSync(tls.key, "utf8") + readFileSync(tls.certificate, "utf8");
-  writeFileSync(file("both.pem"), both, "utf16le");
+  const both = [tls.key, tls.certificate].map((name) => `\uFEFF${readFileSync(name, "utf8")}`).join("");
+  writeFileSync(file("both.pem"), both.replaceAll("\n", "\r\n"));
   const saved = { ca: file("ca.der"), certificate: file("both.pem"), key: file("both.pem") };
   await using other = await Client.connect(secure.servers, { tls: saved, sessionTimeoutMs: SESSION_TIMEOUT_MS });
   assert.ok(await other.exists("/"));
   await rejects({ ...saved, key: saved.ca }, /ca.der has no unencrypted private key.*openssl pkey/);
+
+  await t.test("files in UTF-16 are rejected", async () => {
+    const wide = file("wide.pem");
+    const message = /wide.pem.* not UTF-8 text; save it as UTF-8/;
+    for (const text of [both, both.replaceAll("\uFEFF", "")]) {
+      writeFileSync(wide, text, "utf16le");
+      await rejects({ ...tls, ca: wide }, message);
+      await rejects({ ...tls, key: wide }, message);
+    }
+    writeFileSync(wide, "\uFEFFa.b.c", "utf16le");
+    await assert.rejects(Client.connect(secure.servers, { tls, tokenFile: wide }), {
+      name: "AuthFailedError",
+      message,
+    });
+  });
 
   await t.test("certificates may be in memory, and no error shows a key", async () => {
     const key = readFileSync(tls.key, "utf8");
