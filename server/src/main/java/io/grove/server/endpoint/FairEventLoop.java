@@ -17,7 +17,9 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
-/** An event loop that schedules tenants fairly. A scheduled task runs after the thread has read its connections again. */
+/**
+ * An event loop that schedules tenants fairly. A scheduled task runs after the thread has read its connections again.
+ */
 final class FairEventLoop extends SingleThreadIoEventLoop {
     /** A thread polls its connections again after running other tasks for this long. Netty's default is a second. */
     private static final long TASKS_MS = 5;
