@@ -220,7 +220,7 @@ final class AccessIndex {
         count(name);
         names.add(name);
         roles.add(role);
-        role.members().forEach((member, unused) -> {
+        role.members().forEach((member, _) -> {
             count(member.toString());
             if (member.scheme().equals(Identity.IP) && !rolesByMember.containsKey(member)) {
                 networks.add(member);

@@ -189,7 +189,7 @@ public final class AccessTable {
                 edits.add(new AccessEdit.SetDuties(name, role.duties()));
             }
             role.grants().forEach((path, mask) -> edits.add(new AccessEdit.SetGrant(name, path, mask)));
-            role.members().forEach((member, unused) -> edits.add(new AccessEdit.Bind(name, member)));
+            role.members().forEach((member, _) -> edits.add(new AccessEdit.Bind(name, member)));
         });
         paths.forEach((path, mode) -> edits.add(new AccessEdit.SetMode(path, mode)));
         tenants.forEach((name, tenant) -> edits.add(new AccessEdit.SetTenant(tenant)));

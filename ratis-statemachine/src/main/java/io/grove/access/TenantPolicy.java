@@ -28,7 +28,7 @@ public record TenantPolicy(AccessTable table, Tenant tenant) {
                                 role.getValue().members(),
                                 within(role.getValue().grants()),
                                 0));
-                role.getValue().members().forEach((member, unused) -> named.add(member));
+                role.getValue().members().forEach((member, _) -> named.add(member));
             }
         }
         PersistentSortedMap<String, List<Secret>> users = PersistentSortedMap.empty();
@@ -73,7 +73,7 @@ public record TenantPolicy(AccessTable table, Tenant tenant) {
         Set<Identity> granted = new TreeSet<>();
         for (Map.Entry<String, Role> role : table.roles()) {
             List<Identity> members = new ArrayList<>();
-            role.getValue().members().forEach((member, unused) -> members.add(member));
+            role.getValue().members().forEach((member, _) -> members.add(member));
             boolean reaches = false;
             for (Map.Entry<ZnodePath, Integer> grant : role.getValue().grants()) {
                 reaches |=

@@ -229,7 +229,7 @@ public final class StateDigest {
             role.grants().forEach((path, mask) -> fingerprint.add(path.value()).add(mask));
             role.members()
                     .forEach(
-                            (member, unused) -> fingerprint.add(member.scheme()).add(member.id()));
+                            (member, _) -> fingerprint.add(member.scheme()).add(member.id()));
         });
         table.paths().forEach((path, mode) -> fingerprint.add(path.value()).add(mode.name()));
         table.tenants().forEach((name, tenant) -> add(fingerprint, tenant));

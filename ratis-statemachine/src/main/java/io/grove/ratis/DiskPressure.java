@@ -114,7 +114,7 @@ final class DiskPressure implements DiskMonitor.Space {
             needed += snapshotBytes();
         } else if (freed > (isSnapshotUrgent(volume) ? 0 : snapshotBytes())) {
             needed /= 3;
-            CompletableFuture<Long> unused = snapshots.request();
+            var _ = snapshots.request();
         }
         long missing = needed - volume.getUsableSpace();
         if (missing > 0) {

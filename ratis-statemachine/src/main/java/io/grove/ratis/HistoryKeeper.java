@@ -48,7 +48,7 @@ final class HistoryKeeper implements KeptHistory, AutoCloseable {
     }
 
     void start() {
-        ScheduledFuture<?> unused = thread.scheduleWithFixedDelay(this::pruneIfDue, 0, PRUNE_MS, TimeUnit.MILLISECONDS);
+        ScheduledFuture<?> _ = thread.scheduleWithFixedDelay(this::pruneIfDue, 0, PRUNE_MS, TimeUnit.MILLISECONDS);
     }
 
     private void pruneIfDue() {

@@ -37,7 +37,7 @@ final class HistoryPurge {
 
     CompletableFuture<Void> runOn(ScheduledExecutorService thread, long limitMs) {
         ScheduledFuture<?> steps = thread.scheduleWithFixedDelay(this::tryStep, 0, STEP_MS, TimeUnit.MILLISECONDS);
-        return done.orTimeout(limitMs, TimeUnit.MILLISECONDS).whenComplete((unused, failure) -> steps.cancel(false));
+        return done.orTimeout(limitMs, TimeUnit.MILLISECONDS).whenComplete((_, failure) -> steps.cancel(false));
     }
 
     private void tryStep() {

@@ -147,12 +147,12 @@ final class RaftMaintenance implements AutoCloseable {
     private void awaitContact() {
         runTask(contact::check);
         if (contact.staleMs() < 0) {
-            ScheduledFuture<?> unused = checks.schedule(this::awaitContact, FIRST_CONTACT_MS, TimeUnit.MILLISECONDS);
+            ScheduledFuture<?> _ = checks.schedule(this::awaitContact, FIRST_CONTACT_MS, TimeUnit.MILLISECONDS);
         }
     }
 
     private static void repeat(ScheduledExecutorService thread, long periodMs, Runnable work) {
-        ScheduledFuture<?> unused = thread.scheduleWithFixedDelay(work, periodMs, periodMs, TimeUnit.MILLISECONDS);
+        var _ = thread.scheduleWithFixedDelay(work, periodMs, periodMs, TimeUnit.MILLISECONDS);
     }
 
     /**

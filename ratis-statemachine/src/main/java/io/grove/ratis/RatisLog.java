@@ -78,7 +78,7 @@ final class RatisLog {
         CompletableFuture<Void> outcome = new CompletableFuture<>();
         pending.put(id, outcome);
         try {
-            CompletableFuture<?> unused = ratis.submitClientRequestAsync(request)
+            CompletableFuture<?> _ = ratis.submitClientRequestAsync(request)
                     .whenComplete((reply, failure) -> complete(outcome, reply, failure));
         } catch (IOException | RuntimeException e) {
             outcome.completeExceptionally(rejection(e));

@@ -138,7 +138,7 @@ final class RatisMembership {
         changes.incrementAndGet();
         CompletableFuture<Void> outcome = outcome(() -> server.setConfigurationAsync(new SetConfigurationRequest(
                 clientId, division.getId(), groupId(), callId.incrementAndGet(), arguments)));
-        CompletableFuture<Void> unused = outcome.whenComplete((done, failure) -> changes.decrementAndGet());
+        CompletableFuture<Void> _ = outcome.whenComplete((done, failure) -> changes.decrementAndGet());
         return outcome;
     }
 
@@ -193,7 +193,7 @@ final class RatisMembership {
     private static CompletableFuture<Void> outcome(Call call) {
         CompletableFuture<Void> outcome = new CompletableFuture<>();
         try {
-            CompletableFuture<?> unused = call.make().whenComplete((reply, failure) -> {
+            CompletableFuture<?> _ = call.make().whenComplete((reply, failure) -> {
                 if (failure != null) {
                     outcome.completeExceptionally(rejection(failure));
                 } else if (reply.isSuccess()) {

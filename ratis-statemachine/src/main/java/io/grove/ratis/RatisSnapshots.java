@@ -202,7 +202,7 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
         if (isDamaged && appliedIndex <= latest) {
             writeAgain();
         } else if (isDamaged || isDue) {
-            CompletableFuture<Long> unused = request();
+            var _ = request();
         }
     }
 
@@ -235,7 +235,7 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
     }
 
     private void callRatis(Job mine, int attempts) {
-        CompletableFuture<?> unused = ratisSnapshot.get().whenComplete((reply, failure) -> {
+        CompletableFuture<?> _ = ratisSnapshot.get().whenComplete((reply, failure) -> {
             if (failure == null) {
                 replied(mine);
             } else if (failure.getCause() instanceof TimeoutIOException && attempts > 1) {

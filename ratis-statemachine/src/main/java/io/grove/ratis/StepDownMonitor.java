@@ -139,7 +139,7 @@ final class StepDownMonitor {
 
     private void stepDown() {
         since = Timestamp.currentTime();
-        CompletableFuture<Void> unused = membership.stepDown(timing.requestTimeoutMs());
+        var _ = membership.stepDown(timing.requestTimeoutMs());
     }
 
     /** Ties between successors are broken randomly, so that two faulty members do not keep alternating. */

@@ -155,39 +155,52 @@ public final class GroveCore implements Target {
     }
 
     private String one(Result result) {
-        if (result instanceof Result.Failure failure) {
+        switch (result) {
+case Result.Failure failure -> {
             return failure.code().name();
-        } else if (result instanceof Result.Created created) {
+        }
+case Result.Created created -> {
             return "created " + ResponseText.path(created.path()) + ": " + stat(created.stat());
-        } else if (result instanceof Result.DataSet set) {
+        }
+case Result.DataSet set -> {
             return "set: " + stat(set.stat());
-        } else if (result instanceof Result.AclSet set) {
+        }
+case Result.AclSet set -> {
             return "set: " + stat(set.stat());
-        } else if (result instanceof Result.Deleted) {
+        }
+case Result.Deleted _ -> {
             return "deleted";
-        } else if (result instanceof Result.Checked) {
+        }
+case Result.Checked _ -> {
             return "holds";
         }
-        throw new IllegalArgumentException("no text for " + result);
+default -> throw new IllegalArgumentException("no text for " + result);
+}
+        
     }
 
     private List<String> read(Step step) {
         Op op = step.op();
         Caller caller = callers.get(step.sender());
-        if (op instanceof Op.MultiRead several) {
+        switch (op) {
+case Op.MultiRead several -> {
             List<String> lines = new ArrayList<>();
             lines.add("results " + several.operations().size());
             several.operations().forEach(each -> lines.add("- " + partOfSeveral(each, caller)));
             return List.copyOf(lines);
-        } else if (op instanceof Op.Tree tree) {
+        }
+case Op.Tree tree -> {
             return tree(tree.path(), caller);
-        } else if (op instanceof Op.Ephemerals ephemerals) {
+        }
+case Op.Ephemerals ephemerals -> {
             List<String> owned = new ArrayList<>();
             state.sessions().ephemerals(session(step.sender())).forEach(path -> owned.add(path.value()));
             owned.removeIf(path -> !path.startsWith(ephemerals.prefix()));
             return List.of(ResponseText.names(owned));
         }
-        return List.of(readOne(op, caller));
+default -> {return List.of(readOne(op, caller));}
+}
+        
     }
 
     private String partOfSeveral(Op op, Caller caller) {
@@ -197,19 +210,26 @@ public final class GroveCore implements Target {
     }
 
     private String readOne(Op op, Caller caller) {
-        if (op instanceof Op.Get get) {
+        switch (op) {
+case Op.Get get -> {
             return found(get.path(), caller, znode -> ResponseText.data(znode.data()) + " " + stat(znode.stat()));
-        } else if (op instanceof Op.Exists exists) {
+        }
+case Op.Exists exists -> {
             return found(exists.path(), caller, znode -> stat(znode.stat()));
-        } else if (op instanceof Op.Children children) {
+        }
+case Op.Children children -> {
             return found(children.path(), caller, znode -> names(znode) + " " + stat(znode.stat()));
-        } else if (op instanceof Op.Count count) {
+        }
+case Op.Count count -> {
             return found(count.path(), caller, znode -> Long.toString(znode.descendants()));
-        } else if (op instanceof Op.GetAcl getAcl) {
+        }
+case Op.GetAcl getAcl -> {
             Znode znode = state.tree().find(GroveOperations.path(getAcl.path()));
             return znode == null ? ErrorCode.NO_NODE.name() : acl(znode, caller);
         }
-        throw new IllegalArgumentException("no read for " + op);
+default -> throw new IllegalArgumentException("no read for " + op);
+}
+        
     }
 
     /** READ or ADMIN permission shows the ACL. Without ADMIN, digests are masked. */

@@ -27,16 +27,21 @@ final class GroveOperations {
     private GroveOperations() {}
 
     static Command command(Op op, SessionId sender) {
-        if (op instanceof Op.Multi multi) {
+        switch (op) {
+case Op.Multi multi -> {
             return new Command.Multi(multi.operations().stream()
                     .map(each -> operation(each, sender))
                     .toList());
-        } else if (op instanceof Op.Close) {
+        }
+case Op.Close _ -> {
             return new Command.CloseSession(sender, CloseReason.CLIENT, 0);
-        } else if (op instanceof Op.SetAcl set) {
+        }
+case Op.SetAcl set -> {
             return new Command.SetAcl(path(set.path()), acl(set.acl()), version(set.version()));
         }
-        return operation(op, sender);
+default -> {return operation(op, sender);}
+}
+        
     }
 
     static Command quota(Op.SetQuota quota) {
@@ -50,7 +55,8 @@ final class GroveOperations {
     }
 
     private static Command.Operation operation(Op op, SessionId sender) {
-        if (op instanceof Op.Create create) {
+        switch (op) {
+case Op.Create create -> {
             CreateMode mode = mode(create.mode());
             return new Command.Create(
                     create.path(),
@@ -61,14 +67,19 @@ final class GroveOperations {
                     acl(create.acl()),
                     IfExists.FAIL,
                     CreateParents.NO);
-        } else if (op instanceof Op.Delete delete) {
+        }
+case Op.Delete delete -> {
             return new Command.Delete(path(delete.path()), Expected.version(version(delete.version())));
-        } else if (op instanceof Op.SetData set) {
+        }
+case Op.SetData set -> {
             return new Command.SetData(path(set.path()), set.data(), Expected.version(version(set.version())));
-        } else if (op instanceof Op.Check check) {
+        }
+case Op.Check check -> {
             return new Command.Check(path(check.path()), Expected.version(version(check.version())));
         }
-        throw new IllegalArgumentException("no command for " + op);
+default -> throw new IllegalArgumentException("no command for " + op);
+}
+        
     }
 
     private static CreateMode mode(org.apache.zookeeper.CreateMode mode) {

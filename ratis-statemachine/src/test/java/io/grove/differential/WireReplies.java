@@ -54,42 +54,58 @@ final class WireReplies {
     }
 
     private String write(Op op, InputArchive body) {
-        if (op instanceof Op.Create) {
+        switch (op) {
+case Op.Create _ -> {
             Create2Response created = read(body, new Create2Response());
             return created(created.getPath(), created.getStat());
-        } else if (op instanceof Op.Delete) {
+        }
+case Op.Delete _ -> {
             return "deleted";
-        } else if (op instanceof Op.SetData) {
+        }
+case Op.SetData _ -> {
             return "set: " + stat(read(body, new SetDataResponse()).getStat());
-        } else if (op instanceof Op.SetAcl) {
+        }
+case Op.SetAcl _ -> {
             return "set: " + stat(read(body, new SetACLResponse()).getStat());
-        } else if (op instanceof Op.Close) {
+        }
+case Op.Close _ -> {
             return "closed";
         }
-        return "holds";
+default -> {return "holds";}
+}
+        
     }
 
     private String read(Op op, InputArchive body) {
-        if (op instanceof Op.Get) {
+        switch (op) {
+case Op.Get _ -> {
             GetDataResponse got = read(body, new GetDataResponse());
             return ResponseText.data(got.getData()) + " " + stat(got.getStat());
-        } else if (op instanceof Op.Exists) {
+        }
+case Op.Exists _ -> {
             return stat(read(body, new ExistsResponse()).getStat());
-        } else if (op instanceof Op.Children) {
+        }
+case Op.Children _ -> {
             GetChildren2Response got = read(body, new GetChildren2Response());
             return ResponseText.names(got.getChildren()) + " " + stat(got.getStat());
-        } else if (op instanceof Op.GetAcl) {
+        }
+case Op.GetAcl _ -> {
             GetACLResponse got = read(body, new GetACLResponse());
             return got.getAcl().stream().map(WireReplies::grant).toList() + " " + stat(got.getStat());
-        } else if (op instanceof Op.Count) {
+        }
+case Op.Count _ -> {
             return Integer.toString(
                     read(body, new GetAllChildrenNumberResponse()).getTotalNumber());
-        } else if (op instanceof Op.Ephemerals) {
+        }
+case Op.Ephemerals _ -> {
             return ResponseText.names(read(body, new GetEphemeralsResponse()).getEphemerals());
-        } else if (op instanceof Op.Watch watch) {
+        }
+case Op.Watch watch -> {
             return watched(watch, body);
         }
-        return "done";
+default -> {return "done";}
+}
+        
     }
 
     /** For a watch that is registered by a read, the reply is the read's result. */
@@ -114,20 +130,28 @@ final class WireReplies {
     }
 
     private String one(OpResult result) {
-        if (result instanceof OpResult.ErrorResult error) {
+        switch (result) {
+case OpResult.ErrorResult error -> {
             return error.getErr() == 0 ? "undone" : error(error.getErr());
-        } else if (result instanceof OpResult.CreateResult created) {
+        }
+case OpResult.CreateResult created -> {
             return created(created.getPath(), created.getStat());
-        } else if (result instanceof OpResult.SetDataResult set) {
+        }
+case OpResult.SetDataResult set -> {
             return "set: " + stat(set.getStat());
-        } else if (result instanceof OpResult.DeleteResult) {
+        }
+case OpResult.DeleteResult _ -> {
             return "deleted";
-        } else if (result instanceof OpResult.GetDataResult got) {
+        }
+case OpResult.GetDataResult got -> {
             return ResponseText.data(got.getData()) + " " + stat(got.getStat());
-        } else if (result instanceof OpResult.GetChildrenResult got) {
+        }
+case OpResult.GetChildrenResult got -> {
             return ResponseText.names(got.getChildren());
         }
-        return "holds";
+default -> {return "holds";}
+}
+        
     }
 
     private String created(String path, Stat stat) {

@@ -39,46 +39,65 @@ final class WireRequests {
     }
 
     private static int opcode(Op op) {
-        if (op instanceof Op.Create create) {
+        switch (op) {
+case Op.Create create -> {
             return create.mode().isContainer()
                     ? OpCode.createContainer
                     : create.mode().isTTL() ? OpCode.createTTL : OpCode.create2;
-        } else if (op instanceof Op.Delete) {
+        }
+case Op.Delete _ -> {
             return OpCode.delete;
-        } else if (op instanceof Op.SetData) {
+        }
+case Op.SetData _ -> {
             return OpCode.setData;
-        } else if (op instanceof Op.SetAcl) {
+        }
+case Op.SetAcl _ -> {
             return OpCode.setACL;
-        } else if (op instanceof Op.Check) {
+        }
+case Op.Check _ -> {
             return OpCode.check;
-        } else if (op instanceof Op.Multi) {
+        }
+case Op.Multi _ -> {
             return OpCode.multi;
-        } else if (op instanceof Op.MultiRead) {
+        }
+case Op.MultiRead _ -> {
             return OpCode.multiRead;
-        } else if (op instanceof Op.Close) {
+        }
+case Op.Close _ -> {
             return OpCode.closeSession;
-        } else if (op instanceof Op.Authenticate) {
+        }
+case Op.Authenticate _ -> {
             return OpCode.auth;
         }
-        return readOpcode(op);
+default -> {return readOpcode(op);}
+}
+        
     }
 
     private static int readOpcode(Op op) {
-        if (op instanceof Op.Get) {
+        switch (op) {
+case Op.Get _ -> {
             return OpCode.getData;
-        } else if (op instanceof Op.Exists) {
+        }
+case Op.Exists _ -> {
             return OpCode.exists;
-        } else if (op instanceof Op.Children) {
+        }
+case Op.Children _ -> {
             return OpCode.getChildren2;
-        } else if (op instanceof Op.GetAcl) {
+        }
+case Op.GetAcl _ -> {
             return OpCode.getACL;
-        } else if (op instanceof Op.Count) {
+        }
+case Op.Count _ -> {
             return OpCode.getAllChildrenNumber;
-        } else if (op instanceof Op.Ephemerals) {
+        }
+case Op.Ephemerals _ -> {
             return OpCode.getEphemerals;
-        } else if (op instanceof Op.Unwatch) {
+        }
+case Op.Unwatch _ -> {
             return OpCode.removeWatches;
-        } else if (op instanceof Op.Watch watch) {
+        }
+case Op.Watch watch -> {
             return switch (watch.kind()) {
                 case DATA -> OpCode.getData;
                 case EXISTS -> OpCode.exists;
@@ -86,20 +105,28 @@ final class WireRequests {
                 case PERSISTENT, RECURSIVE -> OpCode.addWatch;
             };
         }
-        throw new IllegalArgumentException("no request for " + op);
+default -> throw new IllegalArgumentException("no request for " + op);
+}
+        
     }
 
     private static List<Record> records(Op op) {
-        if (op instanceof Op.Multi multi) {
+        switch (op) {
+case Op.Multi multi -> {
             return several(multi.operations());
-        } else if (op instanceof Op.MultiRead multiRead) {
+        }
+case Op.MultiRead multiRead -> {
             return several(multiRead.operations());
-        } else if (op instanceof Op.Close) {
+        }
+case Op.Close _ -> {
             return List.of();
-        } else if (op instanceof Op.Authenticate auth) {
+        }
+case Op.Authenticate auth -> {
             return List.of(new AuthPacket(0, auth.scheme(), auth.credential().getBytes(UTF_8)));
         }
-        return List.of(op.isWrite() ? write(op) : read(op));
+default -> {return List.of(op.isWrite() ? write(op) : read(op));}
+}
+        
     }
 
     private static List<Record> several(List<Op> operations) {
@@ -118,42 +145,59 @@ final class WireRequests {
     }
 
     private static Record write(Op op) {
-        if (op instanceof Op.Create create) {
+        switch (op) {
+case Op.Create create -> {
             int flags = create.mode().toFlag();
             return create.mode().isTTL()
                     ? new CreateTTLRequest(create.path(), create.data(), acl(create.acl()), flags, create.ttlMs())
                     : new CreateRequest(create.path(), create.data(), acl(create.acl()), flags);
-        } else if (op instanceof Op.Delete delete) {
+        }
+case Op.Delete delete -> {
             return new DeleteRequest(delete.path(), delete.version());
-        } else if (op instanceof Op.SetData set) {
+        }
+case Op.SetData set -> {
             return new SetDataRequest(set.path(), set.data(), set.version());
-        } else if (op instanceof Op.SetAcl set) {
+        }
+case Op.SetAcl set -> {
             return new SetACLRequest(set.path(), acl(set.acl()), set.version());
-        } else if (op instanceof Op.Check check) {
+        }
+case Op.Check check -> {
             return new CheckVersionRequest(check.path(), check.version());
         }
-        throw new IllegalArgumentException("no request for " + op);
+default -> throw new IllegalArgumentException("no request for " + op);
+}
+        
     }
 
     private static Record read(Op op) {
-        if (op instanceof Op.Get get) {
+        switch (op) {
+case Op.Get get -> {
             return new GetDataRequest(get.path(), false);
-        } else if (op instanceof Op.Exists exists) {
+        }
+case Op.Exists exists -> {
             return new ExistsRequest(exists.path(), false);
-        } else if (op instanceof Op.Children children) {
+        }
+case Op.Children children -> {
             return new GetChildren2Request(children.path(), false);
-        } else if (op instanceof Op.GetAcl getAcl) {
+        }
+case Op.GetAcl getAcl -> {
             return new GetACLRequest(getAcl.path());
-        } else if (op instanceof Op.Count count) {
+        }
+case Op.Count count -> {
             return new GetAllChildrenNumberRequest(count.path());
-        } else if (op instanceof Op.Ephemerals ephemerals) {
+        }
+case Op.Ephemerals ephemerals -> {
             return new GetEphemeralsRequest(ephemerals.prefix());
-        } else if (op instanceof Op.Unwatch unwatch) {
+        }
+case Op.Unwatch unwatch -> {
             return new RemoveWatchesRequest(unwatch.path(), type(unwatch.kind()).getIntValue());
-        } else if (op instanceof Op.Watch watch) {
+        }
+case Op.Watch watch -> {
             return watch(watch);
         }
-        throw new IllegalArgumentException("no request for " + op);
+default -> throw new IllegalArgumentException("no request for " + op);
+}
+        
     }
 
     private static Record watch(Op.Watch watch) {

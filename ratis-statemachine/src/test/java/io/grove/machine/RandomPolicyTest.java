@@ -142,7 +142,7 @@ class RandomPolicyTest {
     @ParameterizedTest
     @EnumSource
     void canIPredictsWhetherTheOperationIsAllowed(Permission permission) throws Exception {
-        forAll((policy, state, caller, unused) -> {
+        forAll((policy, state, caller, _) -> {
             ZnodePath path = policy.path();
             Command command = switch (permission) {
                 case READ -> MachineRun.multi(new Command.ReadData(path));

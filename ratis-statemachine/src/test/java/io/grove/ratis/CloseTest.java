@@ -53,7 +53,7 @@ class CloseTest {
                 delay("grove-snapshot-writer");
                 return server.askForSnapshot();
             });
-            CompletableFuture<Long> unused = member.node.takeSnapshot();
+            var _ = member.node.takeSnapshot();
 
             step.assertAwaitedBy(group::close);
         }

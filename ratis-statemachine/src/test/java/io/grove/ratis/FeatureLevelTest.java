@@ -96,7 +96,7 @@ class FeatureLevelTest {
 
     private static void raise(TestMember member) {
         Command raise = new Command.RaiseFeatureLevel(NEXT);
-        CompletableFuture<Void> unused =
+        var _ =
                 member.node.propose(new Batch(1_000, List.of(CommandEnvelope.ofEnsemble(raise))));
     }
 }

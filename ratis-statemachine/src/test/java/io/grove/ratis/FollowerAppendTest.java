@@ -92,7 +92,7 @@ class FollowerAppendTest {
             RaftLog log = server.getDivision(groupId).getRaftLog();
             // The second request comes while the disk may still be busy with the first.
             for (long end = FIRST; end <= LATER; end += FIRST) {
-                CompletableFuture<?> unused = server.appendEntriesAsync(request(end, end - FIRST, end));
+                var _ = server.appendEntriesAsync(request(end, end - FIRST, end));
 
                 assertThat(log.getNextIndex()).isEqualTo(end);
             }

@@ -296,7 +296,7 @@ class HalfBrokenNetworkTest {
         AtomicInteger writes = new AtomicInteger();
 
         await().atMost(TestGroup.LIMIT).pollInterval(Duration.ofMillis(50)).until(() -> {
-            CompletableFuture<Void> unused = leader.create("/" + writes.incrementAndGet());
+            var _ = leader.create("/" + writes.incrementAndGet());
             return !leader.leads();
         });
     }

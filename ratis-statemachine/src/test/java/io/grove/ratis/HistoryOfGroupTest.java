@@ -37,7 +37,7 @@ class HistoryOfGroupTest {
                     .toList();
             others.forEach(group::kill);
             for (int i = 0; i < 6; i++) {
-                CompletableFuture<Void> unused = old.node.propose(TestMember.batch(300 << 10, "/lost" + i));
+                var _ = old.node.propose(TestMember.batch(300 << 10, "/lost" + i));
             }
             await().atMost(TestGroup.LIMIT).until(() -> !old.leads());
 

@@ -49,7 +49,7 @@ class LastEntryTest {
                 TestMember leader = group.awaitLeader();
                 TestMember heir = group.anyFollower();
 
-                CompletableFuture<Void> unused = leader.create("/n" + i);
+                var _ = leader.create("/n" + i);
                 leader.node.transferLeadership(heir.settings.self(), 20_000).get(30, TimeUnit.SECONDS);
 
                 await().atMost(TestGroup.LIMIT).until(() -> heir.leads() && !leader.leads());

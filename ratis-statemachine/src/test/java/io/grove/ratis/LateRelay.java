@@ -71,7 +71,7 @@ final class LateRelay implements AutoCloseable {
             OutputStream out = to.getOutputStream();
             for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
                 byte[] part = Arrays.copyOf(buffer, count);
-                Future<?> unused = timer.schedule(() -> write(out, part), delayMs, TimeUnit.MILLISECONDS);
+                Future<?> _ = timer.schedule(() -> write(out, part), delayMs, TimeUnit.MILLISECONDS);
             }
         } catch (IOException | RuntimeException e) {
             // One of the sockets was closed.

@@ -74,7 +74,7 @@ class MajorityTest {
             };
             CompletableFuture<Long> point;
             try {
-                CompletableFuture<Void> unused = leader.create("/a");
+                var _ = leader.create("/a");
                 assertThat(isApplying).succeedsWithin(TestGroup.LIMIT);
                 point = readPoint(leader.node, leader.node.leadership().term(), null);
                 assertThat(point).isNotDone();

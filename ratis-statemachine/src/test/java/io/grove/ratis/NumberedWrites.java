@@ -39,7 +39,7 @@ final class NumberedWrites implements AutoCloseable {
     }
 
     void start(TestGroup group) {
-        ScheduledFuture<?> unused = thread.scheduleWithFixedDelay(
+        ScheduledFuture<?> _ = thread.scheduleWithFixedDelay(
                 () -> group.members().forEach(this::write), 0, POLL_MS, TimeUnit.MILLISECONDS);
     }
 
@@ -47,7 +47,7 @@ final class NumberedWrites implements AutoCloseable {
         if (!isPaused && member.leads() && !pending.containsKey(member)) {
             String path = "/w" + number++;
             pending.put(member, path);
-            CompletableFuture<Void> unused = member.create(path).whenComplete((done, rejected) -> {
+            CompletableFuture<Void> _ = member.create(path).whenComplete((done, rejected) -> {
                 if (rejected == null) {
                     acknowledged.add(path);
                 }

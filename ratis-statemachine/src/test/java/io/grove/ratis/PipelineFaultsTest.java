@@ -133,7 +133,7 @@ class PipelineFaultsTest {
         start(WITHOUT_HEARTBEATS);
         List.of("n2", "n3").forEach(other -> links.impair(Traffic.requests("n1", other), Impairment.CUT));
         for (int i = 0; i < conflicting; i++) {
-            CompletableFuture<Void> unused = leader.create("/lost" + i);
+            var _ = leader.create("/lost" + i);
         }
         await().atMost(TestGroup.LIMIT)
                 .until(() -> leader.division().getRaftLog().getFlushIndex() > conflicting);

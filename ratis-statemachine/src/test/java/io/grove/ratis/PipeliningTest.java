@@ -101,7 +101,7 @@ class PipeliningTest {
         start(false);
 
         synchronized (leader.division()) {
-            CompletableFuture<Void> unused = leader.create("/a");
+            var _ = leader.create("/a");
             for (TestMember member : group.members()) {
                 awaitValue(() -> member.division().getRaftLog().getFlushIndex(), lastIndex(leader));
             }
@@ -117,7 +117,7 @@ class PipeliningTest {
         start(true);
         stallDisk(leader);
 
-        CompletableFuture<Void> unused = leader.create("/a");
+        var _ = leader.create("/a");
         for (TestMember follower : followers) {
             awaitValue(() -> follower.division().getRaftLog().getFlushIndex(), lastIndex(leader));
         }

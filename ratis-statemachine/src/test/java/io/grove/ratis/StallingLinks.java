@@ -181,7 +181,7 @@ final class StallingLinks implements AutoCloseable {
                 Socket near = kept(listener.accept());
                 Socket far = connect(near, port);
                 int number = connectionCount.incrementAndGet();
-                CompletableFuture<Void> unused = CompletableFuture.allOf(
+                CompletableFuture<Void> _ = CompletableFuture.allOf(
                                 CompletableFuture.runAsync(() -> forward(near, far, requests, number), threads),
                                 CompletableFuture.runAsync(() -> forward(far, near, responses, number), threads))
                         .thenRun(() -> List.of(near, far).forEach(this::close));

@@ -80,7 +80,7 @@ class TruncationGapTest {
         Future<Long> truncated = log.truncate(1);
         Future<AppendEntriesReplyProto> first = append(KEPT);
         awaitInLog(1);
-        Future<AppendEntriesReplyProto> unused = append(TermIndex.valueOf(2, 1));
+        var _ = append(TermIndex.valueOf(2, 1));
         awaitInLog(2);
         stalls.nextSync();
 

@@ -100,7 +100,7 @@ final class VoteFile implements RaftStorageMetadataFile, AutoCloseable {
                 Files.write(file.resolveSibling("raft-meta.tmp"), new byte[0]);
             }
             try {
-                boolean unused = released.await(delayMs, TimeUnit.MILLISECONDS);
+                var _ = released.await(delayMs, TimeUnit.MILLISECONDS);
             } catch (InterruptedException e) {
                 throw new InterruptedIOException();
             }

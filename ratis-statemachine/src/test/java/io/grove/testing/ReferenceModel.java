@@ -199,28 +199,35 @@ public final class ReferenceModel {
 
     /** Performs a check or read, which is allowed only in a multi; returns null if the operation is a write. */
     private @Nullable Result withinMulti(Command.Operation operation) throws Rejected {
-        if (operation instanceof Command.Check check) {
+        switch (operation) {
+case Command.Check check -> {
             Node node = readable(check.path().value());
             requireMet(node, check.expected(), check.path().value());
             return new Result.Checked();
-        } else if (operation instanceof Command.CheckNotExists check) {
+        }
+case Command.CheckNotExists check -> {
             if (nodes.containsKey(check.path().value())) {
                 readable(check.path().value());
                 throw new Rejected(ErrorCode.NODE_EXISTS, check.path().value());
             }
             return new Result.Checked();
-        } else if (operation instanceof Command.ReadStat read) {
+        }
+case Command.ReadStat read -> {
             boolean exists = nodes.containsKey(read.path().value());
             Result result =
                     new Result.StatRead(exists ? readable(read.path().value()).stat() : null);
             return countRead(read.path().value(), 0, result);
-        } else if (operation instanceof Command.ReadData read) {
+        }
+case Command.ReadData read -> {
             Node node = readable(read.path().value());
             return countRead(read.path().value(), length(node.data()), new Result.DataRead(node.data(), node.stat()));
-        } else if (operation instanceof Command.ReadChildren read) {
+        }
+case Command.ReadChildren read -> {
             return children(read);
         }
-        return null;
+default -> {return null;}
+}
+        
     }
 
     private Result children(Command.ReadChildren read) throws Rejected {

@@ -28,35 +28,49 @@ public final class ScenarioText {
     }
 
     String result(Result result) {
-        if (result instanceof Result.Created created) {
+        switch (result) {
+case Result.Created created -> {
             return created(created);
-        } else if (result instanceof Result.DataSet set) {
+        }
+case Result.DataSet set -> {
             return "set to version " + set.stat().version();
-        } else if (result instanceof Result.Added added) {
+        }
+case Result.Added added -> {
             return "sum " + added.value() + " at version " + added.stat().version();
-        } else if (result instanceof Result.Deleted) {
+        }
+case Result.Deleted _ -> {
             return "deleted";
-        } else if (result instanceof Result.TreeDeleted deleted) {
+        }
+case Result.TreeDeleted deleted -> {
             return "deleted " + deleted.count() + " znodes";
-        } else if (result instanceof Result.AclSet set) {
+        }
+case Result.AclSet set -> {
             return "set to aversion " + set.stat().aversion();
-        } else if (result instanceof Result.Accepted) {
+        }
+case Result.Accepted _ -> {
             return "quota set";
-        } else if (result instanceof Result.Checked) {
+        }
+case Result.Checked _ -> {
             return "holds";
-        } else if (result instanceof Result.SessionAttached attached) {
+        }
+case Result.SessionAttached attached -> {
             return "session " + names.apply(attached.sessionId()) + " epoch=" + attached.attachEpoch() + " timeout="
                     + attached.timeoutMs() + "ms last-write=" + attached.lastWriteNumber();
-        } else if (result instanceof Result.Done) {
+        }
+case Result.Done _ -> {
             return "done";
-        } else if (result instanceof Result.Failure failure) {
+        }
+case Result.Failure failure -> {
             return failure.code()
                     + (failure.path().isEmpty() ? "" : " " + quotedIfOdd(failure.path()))
                     + (failure.failedOperation() < 0 ? "" : " at operation " + failure.failedOperation());
-        } else if (result instanceof Result.Committed committed) {
+        }
+case Result.Committed committed -> {
             return "committed " + committed.results().size();
         }
-        return read(result);
+default -> {return read(result);}
+}
+        
     }
 
     private static String created(Result.Created created) {
@@ -70,14 +84,19 @@ public final class ScenarioText {
     }
 
     private static String read(Result result) {
-        if (result instanceof Result.StatRead read) {
+        switch (result) {
+case Result.StatRead read -> {
             return read.stat() == null ? "no znode" : "version " + read.stat().version();
-        } else if (result instanceof Result.DataRead read) {
+        }
+case Result.DataRead read -> {
             return data(read.data()) + " of version " + read.stat().version();
-        } else if (result instanceof Result.ChildrenRead read) {
+        }
+case Result.ChildrenRead read -> {
             return read.names() + " of cversion " + read.stat().cversion();
         }
-        throw new IllegalStateException("no text for " + result);
+default -> throw new IllegalStateException("no text for " + result);
+}
+        
     }
 
     static String change(Change change) {

@@ -139,7 +139,7 @@ final class MembershipParts implements AutoCloseable {
         if (voters.or(() -> listeners).map(ReplicasMonitor::linger).orElse(false)) {
             // Called for its side effect: it marks the data directory if this member was removed, so that the next pod
             // with this ordinal does not start on it.
-            boolean unused = removal.isRemoved();
+            var _ = removal.isRemoved();
         }
     }
 

@@ -70,7 +70,7 @@ class EmptyDirectoriesTest {
 
                 String other = lost.equals("m1") ? "m2" : "m1";
                 create(ensemble, other, "/" + lost + "-away");
-                var unused = ClusterServiceGrpc.newBlockingStub(ensemble.channel(other))
+                var _ = ClusterServiceGrpc.newBlockingStub(ensemble.channel(other))
                         .replaceMember(ReplaceMemberRequest.newBuilder()
                                 .setId(lost)
                                 .setMember(Member.newBuilder().setPeerAddress(ensemble.peerAddress(lost)))
@@ -345,7 +345,7 @@ class EmptyDirectoriesTest {
     }
 
     private static void create(TestEnsemble ensemble, String id, String path) {
-        var unused = TreeServiceGrpc.newBlockingStub(ensemble.channel(id))
+        var _ = TreeServiceGrpc.newBlockingStub(ensemble.channel(id))
                 .create(CreateRequest.newBuilder().setPath(path).build());
     }
 

@@ -65,7 +65,7 @@ class FloodTest {
     @AfterAll
     static void stop() {
         flooding.shutdownNow();
-        var unused = FLOOD_LOOP.shutdownGracefully();
+        var _ = FLOOD_LOOP.shutdownGracefully();
         ensemble.close();
     }
 
@@ -89,7 +89,7 @@ class FloodTest {
         ScheduledExecutorService hearts = Executors.newSingleThreadScheduledExecutor();
         List<Long> waitsMs;
         try {
-            var unused = hearts.scheduleAtFixedRate(
+            var _ = hearts.scheduleAtFixedRate(
                     () -> calm.forEach(StreamClient::heartbeat), 0, TIMEOUT_MS / 4, TimeUnit.MILLISECONDS);
             flood.begin();
             await().atMost(TestEnsemble.LONG).until(() -> flood.rejected() > 0);

@@ -220,7 +220,7 @@ class IdentityTest {
 
     private static void add(TestEnsemble ensemble, String id) throws ServerStartException {
         ensemble.joinMember(id, "m1");
-        var unused = ClusterServiceGrpc.newBlockingStub(ensemble.channel("m1"))
+        var _ = ClusterServiceGrpc.newBlockingStub(ensemble.channel("m1"))
                 .addMember(AddMemberRequest.newBuilder()
                         .setMember(Member.newBuilder().setPeerAddress(ensemble.peerAddress(id)))
                         .setPromote(true)
@@ -234,7 +234,7 @@ class IdentityTest {
     }
 
     private static void create(TestEnsemble ensemble, String id, String path) {
-        var unused = TreeServiceGrpc.newBlockingStub(ensemble.channel(id))
+        var _ = TreeServiceGrpc.newBlockingStub(ensemble.channel(id))
                 .withWaitForReady()
                 .create(CreateRequest.newBuilder().setPath(path).build());
     }

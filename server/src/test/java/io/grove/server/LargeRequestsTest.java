@@ -110,7 +110,7 @@ class LargeRequestsTest {
                         .setCreateParents(CreateParents.CREATE_PARENTS_PERSISTENT)
                         .build())))
                 .isEqualTo("TOO_LARGE");
-        var unused = tree().create(CreateRequest.newBuilder()
+        var _ = tree().create(CreateRequest.newBuilder()
                 .setPath(top + "/d".repeat(250))
                 .setCreateParents(CreateParents.CREATE_PARENTS_PERSISTENT)
                 .build());

@@ -61,7 +61,7 @@ class MembersTest {
             StreamClient session = StreamClient.open(ensemble.channel("m2"), 10_000);
             assertThat(session.opened().getSession().getSessionId()).isPositive();
 
-            var unused = cluster(ensemble, "m2")
+            var _ = cluster(ensemble, "m2")
                     .promoteMember(PromoteMemberRequest.newBuilder().setId("m2").build());
 
             await().atMost(TestEnsemble.LONG).until(() -> ensemble.status("m2").getRole() == Role.ROLE_FOLLOWER);
@@ -83,7 +83,7 @@ class MembersTest {
                 String old = "m" + i;
                 String fresh = "n" + i;
                 ensemble.joinMember(fresh, ensemble.running().get(0));
-                var unused = cluster(ensemble, ensemble.running().get(0))
+                var _ = cluster(ensemble, ensemble.running().get(0))
                         .replaceMember(ReplaceMemberRequest.newBuilder()
                                 .setId(old)
                                 .setMember(Member.newBuilder().setPeerAddress(ensemble.peerAddress(fresh)))
@@ -112,7 +112,7 @@ class MembersTest {
             await().atMost(TestEnsemble.LONG)
                     .until(() -> list(ensemble, leader).stream().anyMatch(line -> !line.getReachable()));
 
-            var unused = cluster(ensemble, leader)
+            var _ = cluster(ensemble, leader)
                     .replaceMember(ReplaceMemberRequest.newBuilder()
                             .setId(dead)
                             .setMember(Member.newBuilder().setPeerAddress(ensemble.peerAddress("n1")))
@@ -173,7 +173,7 @@ class MembersTest {
         try (TestEnsemble ensemble = TestEnsemble.start(directory, 1)) {
             ensemble.joinMember("m2", "m1");
 
-            var unused = cluster(ensemble, "m1")
+            var _ = cluster(ensemble, "m1")
                     .replaceMember(ReplaceMemberRequest.newBuilder()
                             .setId("m2")
                             .setMember(Member.newBuilder().setPeerAddress(ensemble.peerAddress("m2")))
@@ -191,7 +191,7 @@ class MembersTest {
             String leader = ensemble.awaitLeader();
             String asked = isAskedItself ? leader : ensemble.awaitFollower();
 
-            var unused = cluster(ensemble, asked)
+            var _ = cluster(ensemble, asked)
                     .removeMember(RemoveMemberRequest.newBuilder().setId(leader).build());
 
             ensemble.awaitEnd(leader);
@@ -224,7 +224,7 @@ class MembersTest {
                                     .build()))
                     .hasMessageContaining("1 answers, which is not a majority");
 
-            var unused = cluster(ensemble, other)
+            var _ = cluster(ensemble, other)
                     .removeMember(RemoveMemberRequest.newBuilder().setId(dead).build());
             assertThat(ids(ensemble, leader)).hasSize(2).doesNotContain(dead);
             ensemble.startMember(dead);
@@ -258,7 +258,7 @@ class MembersTest {
     void existingMemberIsNotAddedTwice() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.start(directory, 1)) {
             ensemble.joinMember("m2", "m1");
-            var unused = cluster(ensemble, "m1").addMember(adding(ensemble, "m2"));
+            var _ = cluster(ensemble, "m1").addMember(adding(ensemble, "m2"));
             // Idempotent, so that the request can be retried after a lost response.
             assertThat(cluster(ensemble, "m1").addMember(adding(ensemble, "m2")).getMembersCount())
                     .isEqualTo(2);
@@ -323,7 +323,7 @@ class MembersTest {
     }
 
     private static void create(TestEnsemble ensemble, String id, String path) {
-        var unused = TreeServiceGrpc.newBlockingStub(ensemble.channel(id))
+        var _ = TreeServiceGrpc.newBlockingStub(ensemble.channel(id))
                 .create(CreateRequest.newBuilder()
                         .setPath(path)
                         .setData(ByteString.copyFromUtf8("data"))

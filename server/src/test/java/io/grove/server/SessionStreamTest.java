@@ -234,7 +234,7 @@ class SessionStreamTest {
         Opened opened = first.opened();
         first.send(write(1, 1, create("/namesake", "")), write(2, 2, contender));
         CreateResponse deleted = first.response(2).getCreate();
-        var unused = tree().deleteTree(
+        var _ = tree().deleteTree(
                         DeleteTreeRequest.newBuilder().setPath("/namesake").build());
         StreamClient other = StreamClient.open(channel(), 30_000);
         other.send(write(1, 1, create("/namesake", "")), write(2, 2, contender));

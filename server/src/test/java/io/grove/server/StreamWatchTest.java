@@ -227,7 +227,7 @@ class StreamWatchTest {
     }
 
     private static void set(String path) {
-        var unused = tree.set(
+        var _ = tree.set(
                 SetRequest.newBuilder().setPath(path).setData(ByteString.EMPTY).build());
     }
 }

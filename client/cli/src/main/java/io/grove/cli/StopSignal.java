@@ -30,7 +30,7 @@ public final class StopSignal {
         return new Thread(
                 () -> {
                     stop();
-                    var unused = finished.completeOnTimeout(null, 5, TimeUnit.SECONDS)
+                    var _ = finished.completeOnTimeout(null, 5, TimeUnit.SECONDS)
                             .join();
                 },
                 "grove-stop");

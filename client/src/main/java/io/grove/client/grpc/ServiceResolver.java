@@ -39,7 +39,7 @@ final class ServiceResolver extends NameResolver {
             isKnown = true;
             lookups.execute(() -> listener.onResult(result(found)));
         });
-        var unused = directory.loaded().exceptionally(failure -> {
+        var _ = directory.loaded().exceptionally(failure -> {
             if (!isShutdown) {
                 lookups.execute(() -> report(listener, failure));
             }

@@ -33,7 +33,7 @@ final class GrpcDialer implements Dialer {
         ManagedChannel channel = channels.forStreamTo(member, loop, listener::bytesArrived);
         GrpcStream stream = new GrpcStream(channel, listener, frames);
         // The event loop is the executor, so that arriving messages need no further thread handoff.
-        var unused = SessionServiceGrpc.newStub(channel).withExecutor(loop).connect(stream);
+        var _ = SessionServiceGrpc.newStub(channel).withExecutor(loop).connect(stream);
         return stream;
     }
 

@@ -43,7 +43,7 @@ public final class OpenTelemetryTracing implements Tracing {
         io.opentelemetry.api.trace.Span span = builder.startSpan();
         Map<String, String> headers = new HashMap<>();
         W3CTraceContextPropagator.getInstance()
-                .inject(Context.root().with(span), headers, (unused, name, value) -> headers.put(name, value));
+                .inject(Context.root().with(span), headers, (_, name, value) -> headers.put(name, value));
         return new Begun(span, headers.getOrDefault("traceparent", ""), headers.getOrDefault("tracestate", ""));
     }
 

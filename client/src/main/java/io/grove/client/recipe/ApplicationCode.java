@@ -16,7 +16,7 @@ final class ApplicationCode {
 
     /** Runs the code, and logs what it throws. */
     static void run(Runnable code) {
-        var unused = get(
+        var _ = get(
                 () -> {
                     code.run();
                     return true;

@@ -72,7 +72,7 @@ final class ChildrenWatch<T> implements WatchListener {
         if (removed) {
             return;
         }
-        var unused = begin().whenComplete((watch, failure) -> {
+        var _ = begin().whenComplete((watch, failure) -> {
             if (failure == null && removed) {
                 var unusedRemoval = watch.remove();
             } else if (failure != null && !Failures.isSessionOver(failure)) {
@@ -100,7 +100,7 @@ final class ChildrenWatch<T> implements WatchListener {
      */
     private void read() {
         long covered = changes.get();
-        var unused = reading.get().whenComplete((value, failure) -> {
+        var _ = reading.get().whenComplete((value, failure) -> {
             if (failure == null) {
                 retries.succeeded();
                 Long version = versionOf.applyAsLong(value);

@@ -34,7 +34,7 @@ final class Delays {
     private Delays() {}
 
     static void run(long delayMs, Runnable task) {
-        var unused = onTimer(TimeUnit.MILLISECONDS.toNanos(delayMs), () -> begin(task));
+        var _ = onTimer(TimeUnit.MILLISECONDS.toNanos(delayMs), () -> begin(task));
     }
 
     /** Runs a task on the timer thread itself. The task must neither block nor run the application's callbacks. */
@@ -45,7 +45,7 @@ final class Delays {
     /** Runs a task after the delay, unless this future completes first. */
     static void unlessDone(CompletableFuture<?> future, Duration delay, Runnable task) {
         Future<?> timer = onTimer(TimeUnit.NANOSECONDS.convert(delay), () -> begin(task));
-        var unused = future.whenComplete((value, failure) -> timer.cancel(false));
+        var _ = future.whenComplete((value, failure) -> timer.cancel(false));
     }
 
     static CompletableFuture<Void> pause(long delayMs) {

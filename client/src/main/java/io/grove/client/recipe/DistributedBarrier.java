@@ -36,7 +36,7 @@ public final class DistributedBarrier {
     private CompletableFuture<Void> pass(String party) {
         CompletableFuture<Void> opened = gate.opened();
         CompletableFuture<Created> marked = new NamedEphemeral(client, gate.mark(party)).create(null, mark -> mark);
-        var unused = marked.thenCompose(mark -> gate.openIfComplete())
+        var _ = marked.thenCompose(mark -> gate.openIfComplete())
                 .exceptionally(failure -> opened.completeExceptionally(Failures.cause(failure)));
         var unusedEnd = opened.handle((done, end) -> marked.cancel(false)) // On passing or giving up, drop the znode.
                 .thenCompose(isCancelled -> marked)

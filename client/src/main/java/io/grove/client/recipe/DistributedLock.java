@@ -169,7 +169,7 @@ public final class DistributedLock {
             }
         } catch (InterruptedException e) {
             if (!acquisition.cancel(false)) {
-                var unused = acquisition.thenAccept(Held::close);
+                var _ = acquisition.thenAccept(Held::close);
             }
             throw e;
         } catch (ExecutionException e) {

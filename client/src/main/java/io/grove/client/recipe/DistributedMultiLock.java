@@ -74,7 +74,7 @@ public final class DistributedMultiLock {
         CompletableFuture<Long> all = CompletableFuture.completedFuture(0L);
         for (QueueSlot contender : contenders) {
             CompletableFuture<Long> acquired = contender.whenFirst(token -> token);
-            var unused = acquired.exceptionally(failure -> {
+            var _ = acquired.exceptionally(failure -> {
                 result.completeExceptionally(Failures.cause(failure));
                 return null;
             });

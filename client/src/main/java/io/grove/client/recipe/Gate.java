@@ -103,7 +103,7 @@ final class Gate {
         }
 
         void watch() {
-            var unused = client.addWatch(path, WatchMode.PERSISTENT_RECURSIVE, CREATIONS, this)
+            var _ = client.addWatch(path, WatchMode.PERSISTENT_RECURSIVE, CREATIONS, this)
                     .whenComplete((watch, failure) -> {
                         if (failure != null) {
                             failed(failure, this::watch);
@@ -121,7 +121,7 @@ final class Gate {
             if (opened.isDone()) {
                 return;
             }
-            var unused = client.exists(openPath(), ReadOptions.session())
+            var _ = client.exists(openPath(), ReadOptions.session())
                     .thenCompose(openPath -> openPath.exists()
                             ? CompletableFuture.completedFuture(true)
                             // A client without write permission cannot open the gate, and waits for a party to open it.

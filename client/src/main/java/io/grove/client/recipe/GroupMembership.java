@@ -54,7 +54,7 @@ public final class GroupMembership {
     public CompletableFuture<Void> join(String name, byte[] data) {
         CompletableFuture<Void> joined = RecipePaths.ifName(
                 name, () -> new NamedEphemeral(client, RecipePaths.prefix(path) + name).create(data, created -> null));
-        var unused = joined.whenComplete((done, failure) -> {
+        var _ = joined.whenComplete((done, failure) -> {
             if (failure != null && !joined.isCancelled() && !Failures.isSessionOver(failure)) {
                 LOG.warn("event=group_not_joined path={} name={} reason=\"{}\"", path, name, failure.getMessage());
             }

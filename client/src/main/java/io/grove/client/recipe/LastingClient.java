@@ -120,7 +120,7 @@ public final class LastingClient implements AutoCloseable {
         List<Consumer<GroveClient>> due;
         synchronized (this) {
             if (isClosed) {
-                var unused = next.closeAsync();
+                var _ = next.closeAsync();
                 return;
             }
             isRenewing = false;
@@ -128,7 +128,7 @@ public final class LastingClient implements AutoCloseable {
             due = List.copyOf(setUps); // Callbacks added from now on run with the new client anyway.
         }
         retries.succeeded();
-        var unused = expired.closeAsync();
+        var _ = expired.closeAsync();
         due.forEach(setUp -> ApplicationCode.run(() -> setUp.accept(next)));
         follow(next);
         var unusedConnected = next.connected().whenComplete((session, failure) -> {

@@ -113,7 +113,7 @@ public final class LastingEphemeral implements AutoCloseable {
                 return;
             }
             boolean isNew = isWatched.compareAndSet(false, true);
-            var unused = session.exists(path, isNew ? watching : ReadOptions.session())
+            var _ = session.exists(path, isNew ? watching : ReadOptions.session())
                     .whenComplete((existence, failure) -> {
                         if (failure != null && isNew) {
                             isWatched.set(false);
@@ -163,13 +163,13 @@ public final class LastingEphemeral implements AutoCloseable {
         }
 
         private void unwatch() {
-            var unused = session.removeWatches(path, listener);
+            var _ = session.removeWatches(path, listener);
         }
 
         void leave() {
             unwatch();
             CompletableFuture<Void> gone = new CompletableFuture<>();
-            var unused = made.whenComplete((znode, failure) -> {
+            var _ = made.whenComplete((znode, failure) -> {
                 if (znode != null) {
                     new Removal(session, znode, gone).begin();
                 } else {

@@ -24,7 +24,7 @@ final class LeasedWork {
 
     void run(Work work) throws Exception {
         alarm.set();
-        var unused = held.ended().whenComplete((done, failure) -> interrupt());
+        var _ = held.ended().whenComplete((done, failure) -> interrupt());
         try {
             work.run(held);
         } catch (Throwable e) { // Errors must cancel the alarm, too, or it would interrupt later work.
@@ -58,7 +58,7 @@ final class LeasedWork {
         isDone = true;
         alarm.cancel();
         if (isInterrupted) {
-            var unused = Thread.interrupted();
+            var _ = Thread.interrupted();
         }
         return isInterrupted;
     }

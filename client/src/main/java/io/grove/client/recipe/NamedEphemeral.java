@@ -59,7 +59,7 @@ final class NamedEphemeral {
                 new Removal(client.patient(), created, new CompletableFuture<>()).begin();
             }
         });
-        var unused = inOrder(stop, work);
+        var _ = inOrder(stop, work);
         return result;
     }
 
@@ -123,7 +123,7 @@ final class NamedEphemeral {
         Key key = new Key(client, path);
         Call before = LAST.put(key, call);
         if (before != null) {
-            var unused = stopWaiting.thenRun(() -> before.stopWaiting().complete(null));
+            var _ = stopWaiting.thenRun(() -> before.stopWaiting().complete(null));
         }
         return (before == null ? CompletableFuture.completedFuture(null) : before.finished())
                 .thenCompose(ready -> work.get())

@@ -140,7 +140,7 @@ public final class Partitions implements AutoCloseable {
             this.retries = retries;
             this.partition = partition;
             this.lock = new DistributedLock(client, RecipePaths.prefix(path) + "locks/" + partition).acquireAsync();
-            var unused = lock.whenComplete((held, failure) -> {
+            var _ = lock.whenComplete((held, failure) -> {
                 if (failure == null) {
                     acquired(held);
                 } else {
@@ -176,7 +176,7 @@ public final class Partitions implements AutoCloseable {
             }
             retries.succeeded();
             ApplicationCode.run(() -> listener.assigned(partition, held));
-            var unused = held.lost().thenRun(this::renew);
+            var _ = held.lost().thenRun(this::renew);
         }
 
         /** Ends this share, and waits for the lock again if the partition still belongs to this member. */
@@ -197,7 +197,7 @@ public final class Partitions implements AutoCloseable {
                 wasAssigned = isAssigned;
             }
             lock.cancel(false);
-            var unused = lock.thenAccept(held -> {
+            var _ = lock.thenAccept(held -> {
                 CompletableFuture<Void> stopped = CompletableFuture.completedFuture(null);
                 if (wasAssigned) {
                     stopped = ApplicationCode.get(() -> Objects.requireNonNull(listener.revoked(partition)), stopped);

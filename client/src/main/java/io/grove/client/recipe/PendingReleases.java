@@ -30,7 +30,7 @@ final class PendingReleases {
     /** Tracks a release until its future completes. In an application's shutdown hook, waits for it instead. */
     void add(GroveClient client, CompletableFuture<?> release) {
         boolean isCoveredByHook = register(release);
-        var unused = release.whenComplete((done, failure) -> unregister(release));
+        var _ = release.whenComplete((done, failure) -> unregister(release));
         if (!isCoveredByHook && !client.onCallbackThread()) {
             awaitAll();
         }

@@ -103,7 +103,7 @@ final class QueueSlot {
         int permits = claim.permits();
         CreateOptions plain = claim.options();
         CreateOptions options = permits == 0 ? plain : plain.withTurn(new TurnWatch(permits, this::turnWatchFired));
-        var unused = creation.apply(this.client, options).whenComplete((made, failure) -> {
+        var _ = creation.apply(this.client, options).whenComplete((made, failure) -> {
             if (failure == null) {
                 created.complete(made);
                 begin();
@@ -130,7 +130,7 @@ final class QueueSlot {
         switch (event.type()) {
             case CREATED -> tracking = Tracking.TURN_WATCH;
             case TURN -> {
-                var unused = created.thenAccept(made -> becomeFirst());
+                var _ = created.thenAccept(made -> becomeFirst());
             }
             default -> ownChanged(event);
         }
@@ -157,7 +157,7 @@ final class QueueSlot {
      */
     <T> CompletableFuture<T> whenFirst(LongFunction<T> made) {
         CompletableFuture<T> result = new CompletableFuture<>();
-        var unused = first.whenComplete((token, failure) -> {
+        var _ = first.whenComplete((token, failure) -> {
             if (failure != null) {
                 result.completeExceptionally(failure);
             } else if (!result.complete(made.apply(token))) {
@@ -218,7 +218,7 @@ final class QueueSlot {
 
     /** Abandons the slot without waiting; may be called repeatedly. */
     void abandon() {
-        var unused = leave();
+        var _ = leave();
     }
 
     /**
@@ -237,13 +237,13 @@ final class QueueSlot {
     private void removeAndFail(Throwable why) {
         if (startLeaving()) {
             remove();
-            var unused = gone.whenComplete((done, failure) -> end(() -> why));
+            var _ = gone.whenComplete((done, failure) -> end(() -> why));
         }
     }
 
     private void remove() {
         ahead.forget();
-        var unused = created.whenComplete((made, failure) -> {
+        var _ = created.whenComplete((made, failure) -> {
             if (failure == null && !gone.isDone()) {
                 new Removal(client, made, gone).begin();
             } else {
@@ -272,7 +272,7 @@ final class QueueSlot {
         if (isLeaving() || gone.isDone()) {
             return;
         }
-        var unused = NOTHING.thenCompose(begun -> find()).whenComplete((done, failure) -> {
+        var _ = NOTHING.thenCompose(begun -> find()).whenComplete((done, failure) -> {
             if (failure == null) {
                 retries.succeeded();
             } else {
@@ -333,7 +333,7 @@ final class QueueSlot {
                     // restart when the queue's parent znode is deleted.
                     long czxid = existence.stat().map(stat -> stat.czxid()).orElse(0L);
                     if (czxid != created.join().zxid()) {
-                        var unused = client.removeWatches(znode(), ownListener);
+                        var _ = client.removeWatches(znode(), ownListener);
                         throw new GroveException(Reason.NO_NODE, "the znode is gone");
                     }
                     tracking = Tracking.ZNODE_WATCH;

@@ -70,7 +70,7 @@ final class QueueWatch {
     void forget() {
         String watched = predecessor;
         if (watched != null) {
-            var unused = client.removeWatches(watched, predecessorListener);
+            var _ = client.removeWatches(watched, predecessorListener);
         }
         forgetQueue();
     }
@@ -99,7 +99,7 @@ final class QueueWatch {
     void forgetQueue() {
         if (isQueueWatched) {
             isQueueWatched = false;
-            var unused = client.removeWatches(queue, queueListener);
+            var _ = client.removeWatches(queue, queueListener);
         }
     }
 
@@ -110,13 +110,13 @@ final class QueueWatch {
                     if (!existence.exists() || hasLeft.getAsBoolean()) {
                         // The predecessor was deleted after the queue was read. Removes the watch, which would wait for
                         // a znode that never comes back.
-                        var unused = client.removeWatches(path, predecessorListener);
+                        var _ = client.removeWatches(path, predecessorListener);
                         check.run();
                     }
                 })
                 .exceptionally(failure -> {
                     // The client gets no events for a contender that it may not read, so it polls.
-                    var unused = Failures.without(Reason.NO_AUTH, failure, true);
+                    var _ = Failures.without(Reason.NO_AUTH, failure, true);
                     Delays.run(UNWATCHED_PAUSE_MS, check);
                     return null;
                 });

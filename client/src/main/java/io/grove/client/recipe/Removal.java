@@ -41,7 +41,7 @@ final class Removal {
     }
 
     private void delete(long mzxid) {
-        var unused = client.delete(created.path(), DeleteOptions.ifMzxid(mzxid)).whenComplete((deleted, failure) -> {
+        var _ = client.delete(created.path(), DeleteOptions.ifMzxid(mzxid)).whenComplete((deleted, failure) -> {
             if (failure == null || Failures.is(failure, Reason.NO_NODE) || Failures.isSessionOver(failure)) {
                 gone.complete(null);
             } else {
@@ -62,7 +62,7 @@ final class Removal {
      * conditional delete fail.
      */
     private void check() {
-        var unused = client.exists(created.path(), ReadOptions.session()).whenComplete((existence, failure) -> {
+        var _ = client.exists(created.path(), ReadOptions.session()).whenComplete((existence, failure) -> {
             if (failure != null && !Failures.isSessionOver(failure)) {
                 again(failure);
                 return;

@@ -59,7 +59,7 @@ public final class SharedConfiguration<T> implements AutoCloseable {
         Changes changes = new Changes();
         this.settings = new TreeCache<>(
                 client, path, TreeCache.ifHasData(data -> new String(data, UTF_8)), changes, changes::publish);
-        var unused = settings.loaded().exceptionally(failure -> {
+        var _ = settings.loaded().exceptionally(failure -> {
             first.completeExceptionally(Failures.cause(failure));
             return null;
         });

@@ -75,7 +75,7 @@ final class TreeCacheUpdater<T> implements WatchListener {
     /** Begins with a full read. An earlier session's zxids mean nothing if the ensemble was wiped or restored. */
     void begin() {
         WatchOptions options = WatchOptions.all().withDetail(WatchOptions.Detail.DATA);
-        var unused = client.addWatch(path, WatchMode.PERSISTENT_RECURSIVE, options, this)
+        var _ = client.addWatch(path, WatchMode.PERSISTENT_RECURSIVE, options, this)
                 .whenComplete((watch, failure) -> began(failure));
     }
 
@@ -96,7 +96,7 @@ final class TreeCacheUpdater<T> implements WatchListener {
      */
     void end() {
         isOver = true;
-        var unused = client.removeWatches(path, this);
+        var _ = client.removeWatches(path, this);
     }
 
     @Override
@@ -152,7 +152,7 @@ final class TreeCacheUpdater<T> implements WatchListener {
     }
 
     private void scan(Scan scan, Map<String, ScannedZnode> found) {
-        var unused = scan.next().whenComplete((part, failure) -> scanned(scan, found, part, failure));
+        var _ = scan.next().whenComplete((part, failure) -> scanned(scan, found, part, failure));
     }
 
     private synchronized void scanned(
@@ -183,7 +183,7 @@ final class TreeCacheUpdater<T> implements WatchListener {
                 .distinct()
                 .limit(fetchMax)
                 .forEach(znode -> reads.add(Read.get(znode)));
-        var unused = client.batchRead(reads, ReadOptions.session()).whenComplete((batch, failure) -> {
+        var _ = client.batchRead(reads, ReadOptions.session()).whenComplete((batch, failure) -> {
             if (batch != null) {
                 onResponse(reads, batch);
             } else {

@@ -63,7 +63,7 @@ public final class WorkQueue {
      */
     public CompletableFuture<Optional<Task>> poll() {
         CompletableFuture<Optional<Task>> polled = new CompletableFuture<>();
-        var unused = find().whenComplete((task, failure) -> {
+        var _ = find().whenComplete((task, failure) -> {
             if (failure != null) {
                 polled.completeExceptionally(Failures.cause(failure));
             } else if (!polled.complete(task)) {
@@ -132,7 +132,7 @@ public final class WorkQueue {
         WatchOptions changes = WatchOptions.all()
                 .ofTypes(Set.of(WatchEvent.Type.CREATED, WatchEvent.Type.DELETED))
                 .toDepth(2);
-        var unused = client.create(path, null, Gate.IF_MISSING)
+        var _ = client.create(path, null, Gate.IF_MISSING)
                 .thenCompose(created -> client.addWatch(path, WatchMode.PERSISTENT_RECURSIVE, changes, taking))
                 .whenComplete((watch, failure) -> {
                     if (failure != null) {
@@ -175,7 +175,7 @@ public final class WorkQueue {
             isLooking = !taken.isDone();
             hasChanged = false;
             if (isLooking) {
-                var unused = poll().whenComplete((found, failure) -> {
+                var _ = poll().whenComplete((found, failure) -> {
                     if (failure == null) {
                         found.ifPresentOrElse(this::found, this::foundNone);
                     } else if (Failures.isTemporary(failure)) {

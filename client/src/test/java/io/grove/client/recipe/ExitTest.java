@@ -49,27 +49,25 @@ class ExitTest {
 
         private static Runnable acquire(LastingClient lasting, String kind) throws InterruptedException {
             GroveClient client = lasting.client();
-            switch (kind) {
-                case "lock" -> {
-                    return new DistributedLock(client, "/held").acquire(SOON)::close;
-                }
+            return switch (kind) {
+                case "lock" -> new DistributedLock(client, "/held").acquire(SOON)::close;
                 case "hook" -> {
                     Thread hook = new Thread(acquire(lasting, "lock"));
-                    return () -> Runtime.getRuntime().addShutdownHook(hook);
+                    yield () -> Runtime.getRuntime().addShutdownHook(hook);
                 }
                 case "group" -> {
                     GroupMembership group = new GroupMembership(client, "/held");
                     group.join("a", new byte[0]).join();
                     return () -> {
-                        var unused = group.leave("a");
+                        var _ = group.leave("a");
                     };
                 }
                 default -> {
                     LastingEphemeral ephemeral = new LastingEphemeral(lasting, "/held/a", null);
                     ephemeral.created().join();
-                    return ephemeral::close;
+                    yield ephemeral::close;
                 }
-            }
+            };
         }
     }
 

@@ -122,7 +122,7 @@ final class BadDayTrial implements AutoCloseable {
             }
         }
         if (day.kind() == FaultKind.LINK) {
-            Future<?> unused = background.submit(this::fillLinks);
+            Future<?> _ = background.submit(this::fillLinks);
         }
         for (Future<?> end : ends) {
             end.get();

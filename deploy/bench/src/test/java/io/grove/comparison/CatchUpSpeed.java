@@ -139,7 +139,7 @@ record CatchUpSpeed(DelayedNetwork network, Duration roundTrip) implements Measu
                 network.bytes() - before, deadline.elapsed().toNanos());
         ScheduledExecutorService sampler = Executors.newSingleThreadScheduledExecutor();
         try {
-            var unused = sampler.scheduleAtFixedRate(sample, 0, 10, TimeUnit.MILLISECONDS);
+            var _ = sampler.scheduleAtFixedRate(sample, 0, 10, TimeUnit.MILLISECONDS);
             deadline.await(title, isDone);
         } finally {
             sampler.shutdown();

@@ -80,7 +80,7 @@ final class CrowdWatcher {
     }
 
     private CompletableFuture<Void> restore(LightConnection opened) {
-        Future<?> unused = opened.closed().thenRun(this::disconnected);
+        Future<?> _ = opened.closed().thenRun(this::disconnected);
         List<String> shared = IntStream.range(0, site.sharedPaths().size())
                 .filter(number -> !ledger.hasReceived(number))
                 .mapToObj(site.sharedPaths()::get)
@@ -152,7 +152,7 @@ final class CrowdWatcher {
         int members = site.addresses().size();
         member = (member + 1 + site.moves().getAndIncrement() % (members - 1)) % members;
         connection = connection.successor();
-        Future<?> unused = connect().whenComplete((opened, failure) -> {
+        Future<?> _ = connect().whenComplete((opened, failure) -> {
             if (failure == null) {
                 Future<?> unusedRestore = restore(opened);
             } else if (failure instanceof KeeperException.SessionExpiredException) {

@@ -39,7 +39,7 @@ final class FailoverComparison {
             switch (this) {
                 case KILL -> system.process(member).kill();
                 case TERM -> {
-                    boolean unused = system.process(member).stop();
+                    var _ = system.process(member).stop();
                 }
                 case PAUSE -> system.process(member).pause();
             }

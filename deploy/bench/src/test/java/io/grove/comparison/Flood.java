@@ -131,7 +131,7 @@ final class Flood {
             ended.release();
             return;
         }
-        CompletableFuture<?> unused = operation
+        CompletableFuture<?> _ = operation
                 .apply(number)
                 .whenCompleteAsync(
                         (response, failure) -> {

@@ -72,7 +72,7 @@ final class LightClients implements AutoCloseable {
     CompletableFuture<LightConnection> connect(LightConnection connection, String address) {
         MemberAddress server = MemberAddress.parse(address);
         String source = "127.0." + subnet + "." + (1 + connections.getAndIncrement() % sourceAddresses);
-        Future<?> unused = new Bootstrap()
+        Future<?> _ = new Bootstrap()
                 .group(loop)
                 .channel(NioSocketChannel.class)
                 .handler(connection)
@@ -87,6 +87,6 @@ final class LightClients implements AutoCloseable {
 
     @Override
     public void close() {
-        Future<?> unused = loop.shutdownGracefully(0, 0, TimeUnit.SECONDS).awaitUninterruptibly();
+        var _ = loop.shutdownGracefully(0, 0, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 }

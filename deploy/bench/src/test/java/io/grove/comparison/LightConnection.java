@@ -76,7 +76,7 @@ final class LightConnection extends ByteToMessageDecoder {
 
     /** Drops the connection, and leaves the session open. */
     void close() {
-        Future<?> unused = channel.close();
+        var _ = channel.close();
     }
 
     /** Ends the session. The result completes when the server has closed the connection. */
@@ -133,13 +133,13 @@ final class LightConnection extends ByteToMessageDecoder {
             addFrame(out, archive, header, body);
         }
         batches.add(new Batch(requests, completion));
-        Future<?> unused = channel.writeAndFlush(out);
+        var _ = channel.writeAndFlush(out);
     }
 
     private void writeAlone(Record record) {
         ByteBuf out = channel.alloc().buffer();
         addFrame(out, archive(out), record);
-        Future<?> unused = channel.writeAndFlush(out);
+        var _ = channel.writeAndFlush(out);
     }
 
     private static OutputArchive archive(ByteBuf out) {
@@ -217,7 +217,7 @@ final class LightConnection extends ByteToMessageDecoder {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         fail(cause);
-        Future<?> unused = context.close();
+        var _ = context.close();
     }
 
     @Override

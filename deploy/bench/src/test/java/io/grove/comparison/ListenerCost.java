@@ -54,7 +54,7 @@ final class ListenerCost implements Callable<Integer>, Measurement {
         if (counts.stream().anyMatch(count -> count < 0)) {
             throw new IllegalArgumentException("--counts must not be negative");
         }
-        Schedule unused = schedule(options.rounds(ROUNDS).length()); // Rejects wrong options before the start.
+        var _ = schedule(options.rounds(ROUNDS).length()); // Rejects wrong options before the start.
         options.requireSection(SECTION);
         Path directory = Files.createTempDirectory("grove-listeners");
         try (Ensembles ensembles = new Ensembles()) {

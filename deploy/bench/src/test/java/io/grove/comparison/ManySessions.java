@@ -174,6 +174,6 @@ final class ManySessions implements AutoCloseable {
     @Override
     public void close() {
         hosts.forEach(host -> host.loop.execute(host::close));
-        var unused = loops.shutdownGracefully();
+        var _ = loops.shutdownGracefully();
     }
 }

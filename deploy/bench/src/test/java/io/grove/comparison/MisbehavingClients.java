@@ -57,7 +57,7 @@ final class MisbehavingClients implements AutoCloseable {
                 paths.stream().map(path -> new GetDataRequest(path, false)).toList();
         for (LightConnection connection : stalled) {
             connection.limitReading(bytesPerSecond);
-            Future<?> unused = connection.send(OpCode.getData, reads);
+            var _ = connection.send(OpCode.getData, reads);
         }
     }
 
@@ -93,7 +93,7 @@ final class MisbehavingClients implements AutoCloseable {
 
     /** A client that is disconnected returns with a new session, unless its member no longer accepts one. */
     private void floodAt(String address, int opCode, IntFunction<Record> request) {
-        Future<?> unused = clients.open(address)
+        Future<?> _ = clients.open(address)
                 .thenCompose(connection -> {
                     floodSessions.incrementAndGet();
                     sendBatches(connection, opCode, request);
@@ -107,7 +107,7 @@ final class MisbehavingClients implements AutoCloseable {
         int first = numbers.getAndAdd(BATCH);
         List<Record> batch =
                 IntStream.range(first, first + BATCH).mapToObj(request).toList();
-        Future<?> unused = connection.send(opCode, batch).whenComplete((done, failure) -> {
+        Future<?> _ = connection.send(opCode, batch).whenComplete((done, failure) -> {
             if (!connection.closed().isDone()) {
                 floodedBatches.incrementAndGet();
                 sendBatches(connection, opCode, request);

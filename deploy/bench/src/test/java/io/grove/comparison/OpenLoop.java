@@ -77,7 +77,7 @@ final class OpenLoop {
                 break;
             }
             open.incrementAndGet();
-            var unused = clients.get(client).get().whenComplete((response, failure) -> {
+            var _ = clients.get(client).get().whenComplete((response, failure) -> {
                 if (failure == null) {
                     long latency = clock.nanos() - due;
                     latencies.recordValue(latency);

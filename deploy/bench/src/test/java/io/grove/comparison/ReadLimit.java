@@ -33,7 +33,7 @@ final class ReadLimit extends ChannelDuplexHandler {
     /** Reads again after the time that these bytes take at the limit. */
     private void readAfter(ChannelHandlerContext context, int bytes) {
         if (bytesPerSecond > 0) {
-            Future<?> unused =
+            Future<?> _ =
                     context.executor().schedule(context::read, 1_000L * bytes / bytesPerSecond, TimeUnit.MILLISECONDS);
         }
     }

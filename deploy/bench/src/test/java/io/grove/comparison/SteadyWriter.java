@@ -33,7 +33,7 @@ final class SteadyWriter implements AutoCloseable {
         if (!isClosed) {
             sentNanos = CLOCK.nanos();
             isWaiting = true;
-            var unused = client.set(PATH, new byte[1]).whenComplete((done, failure) -> written(failure != null));
+            var _ = client.set(PATH, new byte[1]).whenComplete((done, failure) -> written(failure != null));
         }
     }
 

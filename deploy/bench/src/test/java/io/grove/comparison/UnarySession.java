@@ -63,7 +63,7 @@ final class UnarySession {
                 .execute(() -> {
                     if (!isClosed && !channel.isShutdown()) {
                         // The result is ignored: if the session expires, the lock calls fail.
-                        CompletableFuture<?> unused = call(
+                        var _ = call(
                                 channel,
                                 SessionServiceGrpc.getHeartbeatMethod(),
                                 HeartbeatRequest.newBuilder()

@@ -26,7 +26,7 @@ final class Window {
 
     /** Tracks an operation, whose slot was already acquired, until it completes. */
     void add(CompletableFuture<?> operation) {
-        var unused = operation.whenComplete((done, why) -> {
+        var _ = operation.whenComplete((done, why) -> {
             if (why != null) {
                 failure = why;
             }

@@ -17,7 +17,7 @@ final class WriteDelays {
     void keepWriting(LoadClient client, String key) {
         boolean wasSnapshot = isSnapshot;
         long begun = WriteClock.CLOCK.nanos();
-        var unused = client.set(key, ComparedWorkload.VALUE).thenAccept(written -> {
+        var _ = client.set(key, ComparedWorkload.VALUE).thenAccept(written -> {
             Histogram histogram = wasSnapshot || isSnapshot ? duringSnapshots : otherwise;
             histogram.recordValue(Math.min(WriteClock.CLOCK.nanos() - begun, LONGEST_NANOS));
             if (!isOver) {

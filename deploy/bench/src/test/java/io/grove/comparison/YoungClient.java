@@ -18,7 +18,7 @@ final class YoungClient {
             thread.getThreadGroup().uncaughtException(thread, failure);
             System.exit(1);
         });
-        var unused = ProcessHandle.current().parent().orElseThrow().onExit().thenRun(() -> System.exit(1));
+        var _ = ProcessHandle.current().parent().orElseThrow().onExit().thenRun(() -> System.exit(1));
         BenchResult result = Clients.connected(
                 ClientLibrary.valueOf(arguments[0]),
                 List.of(arguments[1].split(",", -1)),

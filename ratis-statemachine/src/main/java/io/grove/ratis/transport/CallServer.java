@@ -237,7 +237,7 @@ final class CallServer {
 
     private void receive(Frame request) {
         try {
-            CompletableFuture<?> unused = handle(request);
+            var _ = handle(request);
         } catch (IOException | RuntimeException e) {
             // This request needs no response, and the next heartbeat carries the same information.
             LOG.debug("event=peer_request_unreadable reason=\"{}\"", e.toString());
@@ -246,7 +246,7 @@ final class CallServer {
 
     private void reply(Frame request, Link link, Receipts receipts) {
         try {
-            CompletableFuture<?> unused = handle(request).whenComplete((reply, failure) -> {
+            CompletableFuture<?> _ = handle(request).whenComplete((reply, failure) -> {
                 receipts.sent();
                 send(reply, failure, link);
             });

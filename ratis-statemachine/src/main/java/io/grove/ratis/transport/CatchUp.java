@@ -65,7 +65,7 @@ final class CatchUp {
             return newest;
         }
         if (isNews && machine.getStateMachineStorage() instanceof SnapshotSource source) {
-            CompletableFuture<Long> unused = source.request();
+            var _ = source.request();
         }
         throw new IOException("the entries from " + next + " cannot be read", unreadable);
     }

@@ -60,7 +60,7 @@ final class EarlyCommit implements CallServer.RequestHandler {
             return CompletableFuture.completedFuture(Empty.getDefaultInstance());
         }
         CompletableFuture<? extends MessageLite> response = handler.reply(request);
-        CompletableFuture<Void> unused = response.thenAccept(this::onReply);
+        CompletableFuture<Void> _ = response.thenAccept(this::onReply);
         return response;
     }
 
@@ -94,7 +94,7 @@ final class EarlyCommit implements CallServer.RequestHandler {
                     && isCommittedMajority(division, leader)) {
                 // Commits through a heartbeat in the leader's name. Ratis rejects it if the term has ended, in which
                 // case the member list checked above may be another leader's.
-                CompletableFuture<?> unused = server.appendEntriesAsync(synced.toBuilder()
+                var _ = server.appendEntriesAsync(synced.toBuilder()
                         .setPreviousLog(entry.toProto())
                         .setLeaderCommit(entry.getIndex())
                         .build());

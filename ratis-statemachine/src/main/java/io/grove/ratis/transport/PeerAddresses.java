@@ -43,12 +43,12 @@ final class PeerAddresses {
     }
 
     void start() {
-        ScheduledFuture<?> unused = timer.scheduleWithFixedDelay(this::refresh, 0, REFRESH_MS, TimeUnit.MILLISECONDS);
+        ScheduledFuture<?> _ = timer.scheduleWithFixedDelay(this::refresh, 0, REFRESH_MS, TimeUnit.MILLISECONDS);
     }
 
     private void refresh() {
         list.get().all().flatMap(member -> named(member.raftAddress()).stream()).forEach(address -> {
-            CompletableFuture<?> unused = address.refresh();
+            var _ = address.refresh();
         });
     }
 

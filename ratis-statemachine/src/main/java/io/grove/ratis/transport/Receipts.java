@@ -77,7 +77,7 @@ final class Receipts implements StreamMonitor, AutoCloseable {
         if (timer == null) {
             long periodMs = Math.max(1, probe.silenceMaxMs() / CHECKS_PER_LIMIT);
             timer = Daemons.timer("grove-raft-receipts");
-            Future<?> unused = timer.scheduleWithFixedDelay(this::check, periodMs, periodMs, TimeUnit.MILLISECONDS);
+            Future<?> _ = timer.scheduleWithFixedDelay(this::check, periodMs, periodMs, TimeUnit.MILLISECONDS);
         }
     }
 

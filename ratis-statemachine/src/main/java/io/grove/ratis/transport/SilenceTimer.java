@@ -69,7 +69,7 @@ final class SilenceTimer implements StreamMonitor {
             }
         } else if (remainingMs() <= 0 && probed != null) {
             replacement = connectAgain.get();
-            CompletableFuture<?> unused = replacement.whenComplete((connected, failure) -> stream.wake());
+            CompletableFuture<?> _ = replacement.whenComplete((connected, failure) -> stream.wake());
         } else if (remainingMs() <= 0) {
             probed = Timestamp.currentTime();
             stream.send(probe);

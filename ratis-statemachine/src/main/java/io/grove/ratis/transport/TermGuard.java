@@ -175,7 +175,7 @@ final class TermGuard {
      */
     void endFailedCandidacy(RaftServer.Division division) throws IOException {
         if (isUnwrittenCandidate(division) && !hasTemporaryFile(division)) {
-            CompletableFuture<?> unused = endCandidacy(division);
+            var _ = endCandidacy(division);
         }
     }
 

@@ -133,7 +133,7 @@ public final class TrialElections {
 
         private void askVoter(RaftPeerId voter) {
             if (!hasQuorum.isDone()) {
-                CompletableFuture<?> unused = ask(division, voter, RaftCall.TRIAL_VOTE, lastEntry(division))
+                CompletableFuture<?> _ = ask(division, voter, RaftCall.TRIAL_VOTE, lastEntry(division))
                         .whenComplete((isSupported, failure) -> count(voter, failure == null && isSupported));
             }
         }

@@ -218,7 +218,7 @@ final class VoteRounds {
         settle(round, voter);
         if (round.isAbandoned) {
             // The interrupt has done its job, and must not cut short the waits that protect the term and the vote.
-            boolean unused = Thread.interrupted();
+            var _ = Thread.interrupted();
         } else if (reply != null) {
             round.replied.add(voter);
             round.isRejected |= !reply.getServerReply().getSuccess();
@@ -248,7 +248,7 @@ final class VoteRounds {
         int shift = doublings;
         // This member's candidacy is the best guess at the voters' disks and distance. It has included two syncs and a
         // round trip. A voter also syncs twice, and may have to finish a third sync first.
-        CompletableFuture<Void> unused = round.ownVote.thenRun(() -> {
+        CompletableFuture<Void> _ = round.ownVote.thenRun(() -> {
             long voterMs = Math.min(round.begun.elapsedTimeMs() * 3 / 2, WAIT_TIMEOUTS_MAX * electionTimeoutMs);
             after((electionTimeoutMs / 8 + voterMs) << shift, () -> giveUp(round));
         });

@@ -99,7 +99,7 @@ class RaftRequestHandlerTest {
                 .build();
         InstallSnapshotRequestProto request =
                 InstallSnapshotRequestProto.newBuilder().setSnapshotChunk(part).build();
-        CompletableFuture<?> unused =
+        var _ =
                 responses.reply(new Frame(RaftCall.INSTALL_SNAPSHOT.code(), request.toByteArray()));
     }
 

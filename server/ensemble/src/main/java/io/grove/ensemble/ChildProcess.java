@@ -97,7 +97,7 @@ public final class ChildProcess {
 
     /** Calls back when the process has exited, immediately if it already has. */
     public void onExit(Runnable callback) {
-        CompletableFuture<Void> unused = process.onExit().thenRun(callback);
+        var _ = process.onExit().thenRun(callback);
     }
 
     /** Sends SIGKILL; returns when the process has exited. */

@@ -147,7 +147,7 @@ public final class MoveCommand extends BaseCommand {
                 AutomaticSwitch automatic =
                         switching.prepare(source, config, survey.voters(), ticker, this::printRemark)) {
             if (automatic != null) {
-                var unused = signal.stopped().thenRun(automatic::cancel);
+                var _ = signal.stopped().thenRun(automatic::cancel);
             }
             Move.Done done;
             try {

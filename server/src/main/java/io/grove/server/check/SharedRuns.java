@@ -46,7 +46,7 @@ final class SharedRuns<T> {
         if (result == null) {
             return;
         }
-        CompletableFuture<T> unused = job.get().whenComplete((value, failure) -> {
+        CompletableFuture<T> _ = job.get().whenComplete((value, failure) -> {
             scheduler.schedule(this::run, PAUSE_MS);
             if (failure == null) {
                 result.complete(value);

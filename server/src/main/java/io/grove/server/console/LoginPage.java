@@ -137,7 +137,7 @@ final class LoginPage implements Page {
             case WRONG -> () -> receiver.accept(tooMany(visit, wrong + ", and there were too many failed attempts"));
             case BUSY -> () -> receiver.accept(tooMany(visit, PasswordGuard.BUSY));
         };
-        Future<?> unused = visit.loop().schedule(response, verdict.waitMs(), TimeUnit.MILLISECONDS);
+        var _ = visit.loop().schedule(response, verdict.waitMs(), TimeUnit.MILLISECONDS);
     }
 
     private HttpReply tooMany(Visit visit, String message) {

@@ -75,7 +75,7 @@ final class MemberCalls {
         HttpRequestHead query = new HttpRequestHead("POST", "/" + method, headers::get);
         visit.later(() -> {
             HttpExchange exchange = calls.begin(query, visit.connection(), visit.loop(), result::complete);
-            CompletableFuture<Void> unused = result.thenRun(exchange::end);
+            CompletableFuture<Void> _ = result.thenRun(exchange::end);
             exchange.read(Unpooled.copiedBuffer(request.toString(), StandardCharsets.UTF_8));
             exchange.complete();
         });

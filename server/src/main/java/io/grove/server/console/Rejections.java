@@ -103,7 +103,7 @@ final class Rejections {
      * left waiting.
      */
     void deliver(CompletableFuture<HttpReply> response, Visit visit, Consumer<HttpReply> receiver) {
-        CompletableFuture<Void> unused = response.exceptionally(failure -> response(visit.request(), failure))
+        CompletableFuture<Void> _ = response.exceptionally(failure -> response(visit.request(), failure))
                 .thenAccept(receiver);
     }
 

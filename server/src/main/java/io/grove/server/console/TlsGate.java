@@ -68,7 +68,7 @@ final class TlsGate {
             limit = added.executor()
                     .schedule(
                             () -> {
-                                Future<?> unused = added.close();
+                                var _ = added.close();
                             },
                             HANDSHAKE_MS,
                             TimeUnit.MILLISECONDS);
@@ -93,7 +93,7 @@ final class TlsGate {
         /** Browsers often abort connections, especially if they do not trust the certificate. */
         @Override
         public void exceptionCaught(ChannelHandlerContext tls, Throwable failure) {
-            Future<?> unused = tls.close();
+            var _ = tls.close();
         }
     }
 }

@@ -44,7 +44,7 @@ final class WatchPage implements Page, LiveCall.Translation {
         call.begin(members, "grove.v1.WatchService/Watch", request);
         if (request.getFromZxid() > members.zxid()) {
             // The watch waits for this member to catch up, and a feed notices a disconnect only after its first event.
-            CompletableFuture<Void> unused = visit.departure().thenRun(call::abandon);
+            CompletableFuture<Void> _ = visit.departure().thenRun(call::abandon);
         }
     }
 

@@ -203,7 +203,7 @@ public final class DigestExchange {
                 .stream()
                         .filter(member -> !member.equals(self))
                         .forEach(member -> asked.put(member, peers.ask(member, zxids, hasNewLoad)));
-        CompletableFuture<Void> unused = CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))
+        CompletableFuture<Void> _ = CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))
                 .handle((all, failure) -> {
                     Map<MemberId, Response> responses = responses(asked);
                     compareClocks(now, responses);

@@ -49,7 +49,7 @@ final class DigestVotes {
         all.put(self, own);
         all.forEach((member, digest) -> {
             if (voters.contains(member)) {
-                votes.computeIfAbsent(digest, unused -> new TreeSet<>(all.comparator()))
+                votes.computeIfAbsent(digest, _ -> new TreeSet<>(all.comparator()))
                         .add(member);
             }
         });

@@ -58,7 +58,7 @@ public final class ConnectionLimit extends ChannelInboundHandlerAdapter implemen
         Channel client = (Channel) accepted;
         Object address = RejectionLog.host(client.remoteAddress());
         if (enter(address)) {
-            Future<?> unused = client.closeFuture().addListener(closed -> leave(address));
+            Future<?> _ = client.closeFuture().addListener(closed -> leave(address));
             listener.fireChannelRead(client);
         } else {
             meters.overloaded(Overload.CONNECTIONS.label());

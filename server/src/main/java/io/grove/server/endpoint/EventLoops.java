@@ -91,6 +91,6 @@ public final class EventLoops implements AutoCloseable {
     }
 
     private static void end(EventLoopGroup group) {
-        Future<?> unused = group.shutdownGracefully(0, CLOSE_MS, TimeUnit.MILLISECONDS);
+        var _ = group.shutdownGracefully(0, CLOSE_MS, TimeUnit.MILLISECONDS);
     }
 }

@@ -27,7 +27,7 @@ final class FairEventLoop extends SingleThreadIoEventLoop {
     private final Executor fairExecutor = new FairTenantExecutor(
             task -> unlessShutDown(() -> execute(task)),
             (work, nanos) -> unlessShutDown(() -> {
-                Future<?> unused = schedule(work, nanos, TimeUnit.NANOSECONDS);
+                var _ = schedule(work, nanos, TimeUnit.NANOSECONDS);
             }));
 
     private FairEventLoop(IoEventLoopGroup group, Executor executor, IoHandlerFactory factory) {

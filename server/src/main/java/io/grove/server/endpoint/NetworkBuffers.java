@@ -86,7 +86,7 @@ public record NetworkBuffers(
                 clocks.computeIfAbsent(channel.eventLoop(), LoopClock::new),
                 socketSilenceMs);
         channel.pipeline().addFirst(observer.apply(holder::progressed));
-        Future<?> unused = channel.closeFuture().addListener(closed -> holder.close());
+        Future<?> _ = channel.closeFuture().addListener(closed -> holder.close());
         return holder;
     }
 
@@ -99,7 +99,7 @@ public record NetworkBuffers(
         try {
             channel.eventLoop().execute(() -> {
                 if (channel.isOpen()) {
-                    Future<?> unused = channel.pipeline().firstContext().close();
+                    var _ = channel.pipeline().firstContext().close();
                 }
             });
         } catch (RejectedExecutionException ended) {

@@ -40,7 +40,7 @@ final class TransferProgress {
             @Override
             public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
                 boolean isLarge = message instanceof ByteBuf bytes && bytes.readableBytes() >= OBSERVED_BYTES_MIN;
-                Future<?> unused = context.write(
+                var _ = context.write(
                         message,
                         isLarge
                                 ? context.newProgressivePromise().addListener(new Observer(progressed, promise))

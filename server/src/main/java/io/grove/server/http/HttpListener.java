@@ -66,6 +66,6 @@ public final class HttpListener implements AutoCloseable {
 
     @Override
     public void close() {
-        Future<?> unused = loops.shutdownGracefully(0, CLOSE_MS, TimeUnit.MILLISECONDS);
+        var _ = loops.shutdownGracefully(0, CLOSE_MS, TimeUnit.MILLISECONDS);
     }
 }

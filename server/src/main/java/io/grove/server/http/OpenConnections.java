@@ -29,7 +29,7 @@ public final class OpenConnections {
         if (loser != null) {
             Future<?> unusedEnd = loser.close();
         }
-        Future<?> unused = channel.closeFuture().addListener(closed -> remove(channel));
+        Future<?> _ = channel.closeFuture().addListener(closed -> remove(channel));
     }
 
     /** Stops counting a connection. */

@@ -101,7 +101,7 @@ public final class KubernetesApi {
         data.addProperty(key, text);
         JsonObject patch = new JsonObject();
         patch.add("data", data);
-        JsonElement unused = call("api/v1", "configmaps/" + configMap, patch, changed -> field(changed, "data"));
+        JsonElement _ = call("api/v1", "configmaps/" + configMap, patch, changed -> field(changed, "data"));
     }
 
     /** The JSON object at a path outside the namespace, such as {@code /openid/v1/jwks}. */

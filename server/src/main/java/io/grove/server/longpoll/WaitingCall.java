@@ -54,7 +54,7 @@ public abstract class WaitingCall {
     /** Starts the call. Completing the future from outside ends it. */
     public final CompletableFuture<ServerResponse> start(long requestedMs) {
         long waitMs = Math.max(requestedMs, waitMinMs());
-        CompletableFuture<ServerResponse> unused =
+        CompletableFuture<ServerResponse> _ =
                 response.whenCompleteAsync((done, never) -> release(), context.executor());
         step(() -> {
             isDue = waitMs == 0;
@@ -105,7 +105,7 @@ public abstract class WaitingCall {
     /** Runs a step with the response to a request from {@link CallContext}. */
     final void then(CompletableFuture<ServerResponse> request, Consumer<ServerResponse> step) {
         isCharged = true;
-        CompletableFuture<ServerResponse> unused =
+        CompletableFuture<ServerResponse> _ =
                 request.whenComplete((result, never) -> step(() -> step.accept(result)));
     }
 

@@ -64,7 +64,7 @@ public final class KnownHosts implements MemberTls.Hosts {
                 .map(Member::peerAddress)
                 .distinct()
                 .forEach(address -> {
-                    CompletableFuture<?> unused = calls.describe(address).thenAccept(this::hear);
+                    CompletableFuture<?> _ = calls.describe(address).thenAccept(this::hear);
                 });
     }
 

@@ -77,7 +77,7 @@ final class LeaderChanges {
         steps.commit(now, wanted, member.id(), order.timeoutMs());
         // Wait for the confirmation: a member that is removed before it has recorded its admission would wait forever
         // to be added. It is part of the ensemble either way.
-        boolean unused = awaitAdmission(member);
+        var _ = awaitAdmission(member);
         return member;
     }
 
@@ -245,7 +245,7 @@ final class LeaderChanges {
         // raise the majority of an odd-sized ensemble, and its failure could stop the ensemble.
         if (leavesFirst) {
             requireReady(added, order);
-            Optional<Membership> unused = remove(old.id(), order);
+            var _ = remove(old.id(), order);
             return Optional.of(promote(added.id(), order));
         }
         promote(added.id(), order);
@@ -306,7 +306,7 @@ final class LeaderChanges {
         }
         if (before.contains(id) && isEmpty) {
             requireNew(found, without(before, id));
-            Optional<Membership> unused = remove(id, order);
+            var _ = remove(id, order);
             LOG.info("event=lost_member_returns member={} step=vote_taken", id);
         }
         Member added = add(replace.applicant(), order);

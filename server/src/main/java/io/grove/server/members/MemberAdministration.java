@@ -133,12 +133,12 @@ public final class MemberAdministration {
         };
         scheduler.schedule(once, RESPONSE_MS);
         // Delay the task a little, because a change's outcome is known before its response has left this member.
-        CompletableFuture<?> unused =
+        CompletableFuture<?> _ =
                 outcomes().whenComplete((done, failure) -> scheduler.schedule(once, RESPONSE_SEND_MS));
     }
 
     private void submit(ChangeOrder order, int tries, CompletableFuture<Membership> outcome) {
-        CompletableFuture<?> unused = atLeader(order).whenComplete((membership, failure) -> {
+        CompletableFuture<?> _ = atLeader(order).whenComplete((membership, failure) -> {
             Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
             if (cause == null) {
                 outcome.complete(membership);

@@ -172,7 +172,7 @@ public final class ReplicasMonitor {
             }
             // An outdated replica count justifies waiting for the others, but not requesting a change.
             if (fresh.isEmpty() || leader.isEmpty() || !request(known, orders, Math.min(leftMs, CHANGE_MS))) {
-                Optional<?> unused = await(new CompletableFuture<>(), PAUSE_MS);
+                var _ = await(new CompletableFuture<>(), PAUSE_MS);
             }
             fresh = read();
             wanted = fresh.orElse(wanted);
@@ -251,7 +251,7 @@ public final class ReplicasMonitor {
                 .map(Member::peerAddress)
                 .distinct()
                 .forEach(address -> {
-                    CompletableFuture<?> unused = calls.describe(address).thenAccept(other -> {
+                    CompletableFuture<?> _ = calls.describe(address).thenAccept(other -> {
                         if (other.leads() && other.groupId().equals(now.groupId())) {
                             found.complete(other);
                         }

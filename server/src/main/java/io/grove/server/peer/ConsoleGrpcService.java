@@ -40,7 +40,7 @@ public final class ConsoleGrpcService extends ClusterServiceGrpc.ClusterServiceI
     public void listAuditRecords(ListAuditRecordsRequest request, StreamObserver<ListAuditRecordsResponse> observer) {
         // With a handler set, gRPC drops a response to a disconnected member instead of throwing an exception.
         ((ServerCallStreamObserver<ListAuditRecordsResponse>) observer).setOnCancelHandler(() -> {});
-        CompletableFuture<Void> unused = auditRecords.apply(request).handle((page, failure) -> {
+        CompletableFuture<Void> _ = auditRecords.apply(request).handle((page, failure) -> {
             if (failure == null) {
                 observer.onNext(page);
                 observer.onCompleted();

@@ -50,7 +50,7 @@ final class HeldFrames extends Http2FrameListenerDecorator {
     /** Charges a connection's calls to a pool until the connection is closed. */
     static void count(GrpcHttp2ConnectionHandler grpc, Channel channel, BufferBudget pool) {
         BufferBudget.Holder holder = pool.open(rejection -> NetworkBuffers.cutOff(channel, rejection.message()));
-        Future<?> unused = channel.closeFuture().addListener(closed -> holder.close());
+        Future<?> _ = channel.closeFuture().addListener(closed -> holder.close());
         HeldFrames frames = new HeldFrames(grpc, holder);
         grpc.decoder().frameListener(frames);
         grpc.connection().addListener(new Http2ConnectionAdapter() {

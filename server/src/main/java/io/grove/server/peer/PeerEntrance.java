@@ -120,7 +120,7 @@ final class PeerEntrance implements InternalProtocolNegotiator.ProtocolNegotiato
             context.fireUserEventTriggered(Objects.requireNonNull(start));
             SslHandler handshake = context.pipeline().get(SslHandler.class);
             if (handshake != null) {
-                Future<?> unused = handshake
+                Future<?> _ = handshake
                         .handshakeFuture()
                         .addListener(done -> handshakeEnded(context.channel(), done.cause()));
             }
@@ -149,7 +149,7 @@ final class PeerEntrance implements InternalProtocolNegotiator.ProtocolNegotiato
             tls.rejected(
                     context.channel().remoteAddress(),
                     first == HANDSHAKE ? "it uses TLS, but peer.tls.mode is off here" : "it is not a member");
-            Future<?> unused = context.close();
+            var _ = context.close();
         }
     }
 }

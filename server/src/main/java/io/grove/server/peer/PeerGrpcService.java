@@ -105,7 +105,7 @@ public final class PeerGrpcService extends PeerServiceGrpc.PeerServiceImplBase i
         }
         // With a handler set, gRPC drops a response to a disconnected member instead of throwing an exception.
         ((ServerCallStreamObserver<ChangeMembersResponse>) observer).setOnCancelHandler(() -> {});
-        CompletableFuture<?> unused = MemberMessages.order(request)
+        CompletableFuture<?> _ = MemberMessages.order(request)
                 .map(members::execute)
                 .orElseGet(() -> CompletableFuture.failedFuture(new ChangeRejectedException(
                         RejectionReason.UNIMPLEMENTED, "the leader does not support this change")))

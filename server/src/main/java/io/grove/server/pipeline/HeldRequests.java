@@ -114,7 +114,7 @@ final class HeldRequests {
             open = null;
         });
         // Resume in a separate task: the credential check may complete while a command is applied or held requests run.
-        CompletableFuture<Void> unused = proof.thenAccept(done ->
+        CompletableFuture<Void> _ = proof.thenAccept(done ->
                 scheduler.schedule(() -> state.locked(() -> resume(attached, xid, done, isToken)), 0));
     }
 

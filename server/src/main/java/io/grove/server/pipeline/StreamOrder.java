@@ -99,7 +99,7 @@ final class StreamOrder {
                     connection.reply(xid, ServerResponse.at(root.zxid(), reply.join()));
                 },
                 null);
-        CompletableFuture<?> unused = reply.thenRun(() -> state.locked(() -> lane.ready(waiting, state.current())));
+        CompletableFuture<?> _ = reply.thenRun(() -> state.locked(() -> lane.ready(waiting, state.current())));
     }
 
     /**

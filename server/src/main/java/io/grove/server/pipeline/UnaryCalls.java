@@ -159,7 +159,7 @@ final class UnaryCalls {
         };
         CompletableFuture<ServerResponse> future =
                 proposals.propose(writes.internal(), client, opening, timeoutMs, reply);
-        CompletableFuture<ServerResponse> unused =
+        CompletableFuture<ServerResponse> _ =
                 future.whenComplete((response, failure) -> sessions.slots().release(slotKey));
         return future;
     }

@@ -115,7 +115,7 @@ final class UnarySteps {
     /** Responds from the current state once it is fresh enough. */
     CompletableFuture<ServerResponse> atRoot(
             ReadOptions options, Capacity capacity, long timeoutMs, Function<MachineState, ServerResponse> responseAt) {
-        return atRoot(options, capacity, timeoutMs, (root, unused, future) -> future.complete(responseAt.apply(root)));
+        return atRoot(options, capacity, timeoutMs, (root, _, future) -> future.complete(responseAt.apply(root)));
     }
 
     /** Continues with the current state once it is fresh enough. */
@@ -158,7 +158,7 @@ final class UnarySteps {
                 reject(future, rejection);
                 return false;
             }
-            CompletableFuture<ServerResponse> unused =
+            CompletableFuture<ServerResponse> _ =
                     future.whenComplete((response, failure) -> admission.release(client.owner(), bytes));
             return true;
         };
@@ -172,7 +172,7 @@ final class UnarySteps {
                     }
                 }),
                 timeoutMs);
-        CompletableFuture<ServerResponse> unused = future.whenComplete((response, failure) -> timer.cancel());
+        CompletableFuture<ServerResponse> _ = future.whenComplete((response, failure) -> timer.cancel());
     }
 
     void reject(CompletableFuture<ServerResponse> future, Reply.Rejection rejection) {

@@ -71,7 +71,7 @@ final class PrincipalNames {
         String to = text.group(5) == null ? "" : text.group(5);
         // Try the replacement string on a pattern that always matches, so that a bad one fails now instead of at a
         // login.
-        String unused = Pattern.compile("|" + from.pattern()).matcher("").replaceFirst(to);
+        var _ = Pattern.compile("|" + from.pattern()).matcher("").replaceFirst(to);
         boolean isGlobal = text.group(6) != null;
         return parts -> {
             if (parts.size() != components + 1) {

@@ -207,7 +207,7 @@ public final class ActivityReporter {
     private void note(Renewal client, long stamp, long previousNanos) {
         int heartbeats = client.takeHeartbeats();
         long earlyNanos = previousNanos + TimeUnit.MILLISECONDS.toNanos(client.timeoutMs() / 3) - stamp;
-        waiting.computeIfAbsent(client, unused -> new ArrayDeque<>(1))
+        waiting.computeIfAbsent(client, _ -> new ArrayDeque<>(1))
                 .addLast(new Activity(stamp, heartbeats, heartbeats > 0 ? stamp : stamp + Math.max(0, earlyNanos)));
     }
 

@@ -154,7 +154,7 @@ final class IssuerKeys implements AutoCloseable {
         }
         if (keys() != null) {
             ScheduledTask limit = scheduler.schedule(() -> waiter.complete(Fetch.FAILED), WAIT_MS);
-            CompletableFuture<Fetch> unused = waiter.whenComplete((outcome, never) -> limit.cancel());
+            CompletableFuture<Fetch> _ = waiter.whenComplete((outcome, never) -> limit.cancel());
         }
         return waiter;
     }

@@ -112,7 +112,7 @@ public final class Tokens implements TokenVerifier, AutoCloseable {
     public static void checkFiles(GroveConfig config) throws IssuersException {
         for (Issuer issuer : configured(config)) {
             try {
-                KeySet unused = issuer.source().open();
+                var _ = issuer.source().open();
             } catch (IOException e) {
                 throw unusable(issuer, e);
             }

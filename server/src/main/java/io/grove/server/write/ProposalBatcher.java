@@ -333,7 +333,7 @@ public final class ProposalBatcher {
         CommandEnvelope[] envelopes = new CommandEnvelope[group.size()];
         Arrays.setAll(envelopes, i -> group.get(i).envelope());
         Batch batch = new Batch(clock.nowMs(), List.of(envelopes));
-        CompletableFuture<Void> unused =
+        CompletableFuture<Void> _ =
                 proposed(target, batch).whenComplete((done, failure) -> completed(proposal, failure));
     }
 

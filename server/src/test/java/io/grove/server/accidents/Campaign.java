@@ -76,7 +76,7 @@ public final class Campaign {
         System.setProperty("sun.net.inetaddr.negative.ttl", "1");
         AddressCaching.apply();
         // Exit with the parent process, because the test that started this process may be killed.
-        Optional<?> unused =
+        Optional<?> _ =
                 ProcessHandle.current().parent().map(parent -> parent.onExit().thenRun(() -> System.exit(1)));
         Tally tally = new Tally(options);
         try (Hosts hosts = new Hosts(hostsFile)) {

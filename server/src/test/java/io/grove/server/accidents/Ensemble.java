@@ -76,7 +76,7 @@ final class Ensemble implements AutoCloseable {
     private void keepWriting() {
         try {
             while (!closed.await(WRITE_PAUSE_MS, TimeUnit.MILLISECONDS)) {
-                boolean unused = writeAnywhere();
+                var _ = writeAnywhere();
             }
         } catch (Promise.Broken broken) {
             brokenForWriter = broken;
@@ -206,7 +206,7 @@ final class Ensemble implements AutoCloseable {
                         () -> machine + " does not serve with " + Site.text(list),
                         () -> machine.isReady() && hasList(machine) && writes.read(machine));
             } else if (machine.isReady()) {
-                boolean unused = writes.read(machine);
+                var _ = writes.read(machine);
             }
         }
     }
@@ -219,7 +219,7 @@ final class Ensemble implements AutoCloseable {
 
     /** Gives the running members time to do something wrong: every ready member must serve correct data. */
     void watch(Duration time) {
-        boolean unused = within(time, () -> {
+        boolean _ = within(time, () -> {
             site.ready().forEach(machine -> {
                 boolean unusedResponse = writes.read(machine);
             });

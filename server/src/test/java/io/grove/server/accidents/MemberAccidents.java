@@ -70,7 +70,7 @@ record MemberAccidents(Ensemble ensemble, Operator operator, Dice dice, Supplier
     /** Returns a new machine, or a removed machine with its old id and an empty directory. */
     private Machine newcomer() {
         Machine machine = dice.oneOf(removed())
-                .filter(unused -> dice.oneIn(3))
+                .filter(_ -> dice.oneIn(3))
                 .orElseGet(() -> ensemble.site().add(ids.get()));
         ensemble.crash(List.of(machine));
         Directories.delete(machine.directory());

@@ -150,7 +150,7 @@ final class Operator {
             Future<?> response = send(change.text(), change.command());
             ensemble.await(Promise.CHANGES_ARE_MADE, () -> change.text() + " hangs", response::isDone);
             if (!succeeded(response)) {
-                boolean unused = ensemble.within(BEFORE_REPEAT, () -> false);
+                boolean _ = ensemble.within(BEFORE_REPEAT, () -> false);
             }
             return false;
         });
@@ -161,7 +161,7 @@ final class Operator {
         Future<?> response =
                 send("transfer", cluster -> cluster.transferLeadership(TransferLeadershipRequest.getDefaultInstance()));
         ensemble.await(Promise.CHANGES_ARE_MADE, () -> "transfer hangs", response::isDone);
-        boolean unused = succeeded(response);
+        var _ = succeeded(response);
     }
 
     private Future<?> send(String text, Function<ClusterServiceGrpc.ClusterServiceFutureStub, Future<?>> command) {

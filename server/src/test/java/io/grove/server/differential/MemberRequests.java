@@ -30,35 +30,47 @@ final class MemberRequests {
 
     static Request.Builder request(Op op) {
         Request.Builder request = Request.newBuilder();
-        if (op instanceof Op.Create create) {
+        switch (op) {
+case Op.Create create -> {
             return request.setCreate(create(create));
-        } else if (op instanceof Op.Delete delete) {
+        }
+case Op.Delete delete -> {
             return request.setDelete(delete(delete));
-        } else if (op instanceof Op.SetData set) {
+        }
+case Op.SetData set -> {
             return request.setSet(set(set));
-        } else if (op instanceof Op.SetAcl set) {
+        }
+case Op.SetAcl set -> {
             SetAclRequest.Builder setting =
                     SetAclRequest.newBuilder().setPath(set.path()).setAcl(acl(set.acl()));
             return request.setSetAcl(isAny(set.version()) ? setting : setting.setExpectedAversion(set.version()));
-        } else if (op instanceof Op.Authenticate authenticate) {
+        }
+case Op.Authenticate authenticate -> {
             return request.setAuthenticate(AuthenticateRequest.newBuilder()
                     .setScheme(authenticate.scheme())
                     .setCredential(ByteString.copyFromUtf8(authenticate.credential())));
-        } else if (op instanceof Op.Multi multi) {
+        }
+case Op.Multi multi -> {
             CommitRequest.Builder commit = CommitRequest.newBuilder();
             multi.operations().forEach(each -> commit.addOperations(operation(each)));
             return request.setCommit(commit);
-        } else if (op instanceof Op.Check check) {
+        }
+case Op.Check check -> {
             // There is no check request; the closest is a commit with a single check.
             return request.setCommit(CommitRequest.newBuilder().addOperations(operation(check)));
-        } else if (op instanceof Op.Get get) {
+        }
+case Op.Get get -> {
             return request.setGet(GetRequest.newBuilder().setPath(get.path()));
-        } else if (op instanceof Op.Exists exists) {
+        }
+case Op.Exists exists -> {
             return request.setExists(ExistsRequest.newBuilder().setPath(exists.path()));
-        } else if (op instanceof Op.Children children) {
+        }
+case Op.Children children -> {
             return request.setListChildren(ListChildrenRequest.newBuilder().setPath(children.path()));
         }
-        throw new IllegalArgumentException("no request for " + op);
+default -> throw new IllegalArgumentException("no request for " + op);
+}
+        
     }
 
     static Request.Builder watch(Op.Watch watch, long id) {
@@ -85,17 +97,23 @@ final class MemberRequests {
 
     private static CommitOperation.Builder operation(Op op) {
         CommitOperation.Builder operation = CommitOperation.newBuilder();
-        if (op instanceof Op.Create create) {
+        switch (op) {
+case Op.Create create -> {
             return operation.setCreate(create(create));
-        } else if (op instanceof Op.Delete delete) {
+        }
+case Op.Delete delete -> {
             return operation.setDelete(delete(delete));
-        } else if (op instanceof Op.SetData set) {
+        }
+case Op.SetData set -> {
             return operation.setSet(set(set));
-        } else if (op instanceof Op.Check check) {
+        }
+case Op.Check check -> {
             CheckRequest.Builder request = CheckRequest.newBuilder().setPath(check.path());
             return operation.setCheck(isAny(check.version()) ? request : request.setExpectedVersion(check.version()));
         }
-        throw new IllegalArgumentException("no operation for " + op);
+default -> throw new IllegalArgumentException("no operation for " + op);
+}
+        
     }
 
     private static CreateRequest create(Op.Create create) {

@@ -115,7 +115,7 @@ class ConnectionLimitTest {
                 .childHandler(new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel channel) {
-                        Future<?> unused = channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[1]));
+                        var _ = channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[1]));
                     }
                 })
                 .bind(ANY_PORT)

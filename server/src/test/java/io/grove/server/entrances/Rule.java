@@ -67,7 +67,7 @@ enum Rule {
             assertThat(cell.client.read(granted)).isEqualTo(OK);
             assertThat(cell.client.create(paths.get(0) + "/node")).isEqualTo(OK);
             assertThat(cell.client.read(cell.member.held(paths.get(1)))).isEqualTo(OK);
-            CompletableFuture<String> unused = cell.startWatch(paths.get(2));
+            var _ = cell.startWatch(paths.get(2));
 
             for (String path : paths) {
                 eventually(() -> assertThat(cell.audited(path)).as(path).containsOnlyOnce("WOULD_REFUSE"));
@@ -92,7 +92,7 @@ enum Rule {
             assertThat(cell.client.create(cell.path("node"))).isEqualTo(OK);
             assertThat(cell.client.read(held)).isEqualTo(OK);
             assertThat(cell.client.heartbeat()).isEqualTo(OK);
-            CompletableFuture<String> unused = cell.startWatch(held);
+            var _ = cell.startWatch(held);
 
             eventually(() -> assertThat(cell.charged() - before).isEqualTo(3));
         }
@@ -168,7 +168,7 @@ enum Rule {
         void check(Cell cell) {
             cell.limit("'watches':1");
             cell.join();
-            CompletableFuture<String> unused = cell.startWatch(cell.member.held(cell.path("held")));
+            var _ = cell.startWatch(cell.member.held(cell.path("held")));
 
             assertThat(cell.connect(cell.user).watch(cell.path("held"))).isEqualTo(limitError(cell, "OVERLOADED"));
             assertThat(cell.watches()).isEqualTo(1);
@@ -205,7 +205,7 @@ enum Rule {
             assertThat(cell.client.read(path)).isEqualTo(OK);
             assertThat(cell.client.delete(path)).isEqualTo(OK);
             assertThat(cell.client.heartbeat()).isEqualTo(OK);
-            CompletableFuture<String> unused = cell.startWatch(held);
+            var _ = cell.startWatch(held);
 
             // A Lock that waits has added its contender, so it is a write.
             Count watch = new Count(1, cell.style == Style.LOCKING ? 1 : 0);
@@ -285,7 +285,7 @@ enum Rule {
         @Override
         void check(Cell cell) {
             cell.join();
-            CompletableFuture<String> unused = cell.startWatch(cell.member.held(cell.path("held")));
+            var _ = cell.startWatch(cell.member.held(cell.path("held")));
             String streams = cell.style == Style.ATTACHED ? "grove_session_streams" : "grove_watch_streams";
             eventually(() -> assertThat(cell.member.metric(streams)).as(streams).isEqualTo(1));
             assertThat(cell.watches()).isEqualTo(1);
@@ -310,7 +310,7 @@ enum Rule {
             // Unary calls wait only behind other requests. This one would also be the first to time out.
             CompletableFuture<String> earlier = cell.start(() -> staying.create(cell.path("stayed")));
             eventually(() -> assertThat(cell.delayed()).isEqualTo(1));
-            CompletableFuture<String> unused = cell.start(() -> cell.client.create(cell.path("left")));
+            CompletableFuture<String> _ = cell.start(() -> cell.client.create(cell.path("left")));
             eventually(() -> assertThat(cell.delayed()).isEqualTo(2));
             long charged = cell.charged();
 

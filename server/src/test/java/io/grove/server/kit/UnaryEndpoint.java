@@ -298,7 +298,7 @@ final class UnaryEndpoint implements Endpoint {
 
     @Override
     public void endSession() {
-        var unused = sessions.closeSession(
+        var _ = sessions.closeSession(
                 CloseSessionRequest.newBuilder().setSession(session()).build());
     }
 

@@ -89,9 +89,9 @@ class AffiliationRulesTest {
             all.forEach(id -> directories.put(id, Affiliation.NONE));
             for (int step = 0; step < 1_000; step++) {
                 String id = all.get(random.nextInt(all.size()));
-                List<String> unasked = open.computeIfAbsent(id, unused -> new ArrayList<>(all));
+                List<String> unasked = open.computeIfAbsent(id, _ -> new ArrayList<>(all));
                 unasked.remove(id);
-                List<Description> responses = heard.computeIfAbsent(id, unused -> new ArrayList<>());
+                List<Description> responses = heard.computeIfAbsent(id, _ -> new ArrayList<>());
                 if (!unasked.isEmpty()) {
                     String other = unasked.remove(random.nextInt(unasked.size()));
                     if (random.nextInt(10) > 0) {

@@ -49,7 +49,7 @@ class PeerPortMemoryTest {
             @Override
             public StreamObserver<ForwardRequest> forward(StreamObserver<ForwardResponse> responses) {
                 CompletableFuture<Status.Code> requestsEnd = new CompletableFuture<>();
-                CompletableFuture<?> unused = requestsEnd.thenRun(responses::onCompleted);
+                CompletableFuture<?> _ = requestsEnd.thenRun(responses::onCompleted);
                 return until(requestsEnd);
             }
         });

@@ -18,7 +18,7 @@ class FairWorkTest {
 
     @Test
     void tasksRunRoundRobinByAddressThenUserThenConnection() {
-        var unused = List.of(
+        var _ = List.of(
                 submit("a", "ann", 1),
                 submit("a", "ann", 1),
                 submit("a", "ann", 2),

@@ -138,7 +138,7 @@ class ConfirmationsTest {
         stream.submit(1, 0, new Request.Read(new Query.Exists(root), new ReadOptions(Consistency.SESSION, 0), 1));
         ensemble.time.advance(TIMEOUT_MS / 2);
         Request write = new Request.Write(new Command.SetData(root, new byte[1], Expected.ANY), null);
-        var unused = node(true).core().pipeline().submitUnary(write, Caller.ANONYMOUS, FOREVER_MS);
+        var _ = node(true).core().pipeline().submitUnary(write, Caller.ANONYMOUS, FOREVER_MS);
         ensemble.time.advance(TICK_MS);
         assertThat(frames(stream)).last().isInstanceOf(OutboundFrame.Events.class);
 

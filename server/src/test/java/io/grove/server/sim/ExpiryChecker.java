@@ -123,7 +123,7 @@ final class ExpiryChecker {
     }
 
     private static void note(Map<SessionId, NavigableSet<Long>> times, SessionId session, long ms) {
-        times.computeIfAbsent(session, unused -> new TreeSet<>()).add(ms);
+        times.computeIfAbsent(session, _ -> new TreeSet<>()).add(ms);
     }
 
     private long lastBeforeDecision(Map<SessionId, NavigableSet<Long>> times, SessionId session) {

@@ -160,7 +160,7 @@ class RevocationSimulationTest {
                 missing.isEmpty() ? List.of(TAKING.get(ensemble.random.nextInt(TAKING.size()))) : missing;
         SimNode node = ensemble.anyNode();
         node.clock().execute(() -> {
-            CompletableFuture<ServerResponse> unused = change(node, edits);
+            var _ = change(node, edits);
         });
         ensemble.time.schedule(this::administer, 20 + ensemble.random.nextInt(200));
     }

@@ -180,7 +180,7 @@ class SessionLifecycleTest {
         MemberCore member = ensemble.cores.get(0);
         // Ten at a time, so that some sessions are not yet applied when the next is checked.
         for (int i = 0; i < 3 * SimEnsemble.SESSIONS_MAX; i++) {
-            var unused = member.pipeline()
+            var _ = member.pipeline()
                     .openSession(new OpenSessionParams(TIMEOUT_MS, "", Map.of()), Caller.ANONYMOUS, 500);
             ensemble.time.advance(i % 10 == 0 ? 10 : 0);
         }
@@ -190,7 +190,7 @@ class SessionLifecycleTest {
                 .isBetween(SimEnsemble.SESSIONS_MAX * 96 / 100, SimEnsemble.SESSIONS_MAX * 98 / 100);
         for (int i = 0; i < 20; i++) {
             Caller other = Caller.ANONYMOUS.with(new Identity(Identity.IP, "10.0.0." + i));
-            var unused = member.pipeline().openSession(new OpenSessionParams(TIMEOUT_MS, "", Map.of()), other, 500);
+            var _ = member.pipeline().openSession(new OpenSessionParams(TIMEOUT_MS, "", Map.of()), other, 500);
         }
         ensemble.time.advance(500);
         assertThat(ensemble.oracle.state().sessions().clientCount()).isEqualTo(SimEnsemble.SESSIONS_MAX);

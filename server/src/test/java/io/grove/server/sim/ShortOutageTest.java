@@ -81,7 +81,7 @@ class ShortOutageTest {
     void readWithoutContactWaitsForCurrentData() {
         SessionStream stream = open(ClientKind.ZOOKEEPER, LONG_TIMEOUT_MS);
         ensemble.log.cut(follower.id());
-        var unused = node(true).core().pipeline().markTime(1_000);
+        var _ = node(true).core().pipeline().markTime(1_000);
         ensemble.time.advance(6_000);
         long zxid = ensemble.oracle.zxid();
 

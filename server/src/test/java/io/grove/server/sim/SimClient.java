@@ -341,19 +341,17 @@ final class SimClient implements SimTransport.Listener {
     @Override
     public void received(OutboundFrame frame, long bytesAhead) {
         lastHeardMs = time.nowMs();
-        if (frame instanceof OutboundFrame.Opened opened) {
-            opened(opened);
-        } else if (frame instanceof OutboundFrame.ResponseFrame onResponse) {
-            onResponse(onResponse);
-        } else if (frame instanceof OutboundFrame.Events events) {
-            events(events, bytesAhead);
-        } else if (frame instanceof OutboundFrame.Progress progress) {
+        switch (frame) {
+case OutboundFrame.Opened opened -> opened(opened);
+case OutboundFrame.ResponseFrame onResponse -> onResponse(onResponse);
+case OutboundFrame.Events events -> events(events, bytesAhead);
+case OutboundFrame.Progress progress -> {
             ordered(progress.zxid());
             ensemble.expiries.heartbeatConfirmed(sessionId, heartbeatsMs.removeFirst());
             liveWatches().forEach(watch -> watch.progress(progress.zxid(), progress, receiver));
-        } else if (frame instanceof OutboundFrame.Ended ended) {
-            ended(ended.rejection());
-        } else {
+        }
+case OutboundFrame.Ended ended -> ended(ended.rejection());
+default -> {
             assertThat(isClosing).as("Closed came unasked").isTrue();
             if (isLeaving) {
                 // The session lingers with its ephemerals, and the client reattaches to it.
@@ -362,6 +360,7 @@ final class SimClient implements SimTransport.Listener {
                 newSession();
             }
         }
+}
     }
 
     private void ordered(long zxid) {

@@ -77,7 +77,7 @@ final class SimTenants {
                         : edits(name, Identity.ANYONE, isQuiet ? Tenant.Limits.NONE : limits(random));
                 SimNode node = ensemble.anyNode();
                 node.clock().execute(() -> {
-                    CompletableFuture<ServerResponse> unused = change(node, edits);
+                    var _ = change(node, edits);
                 });
             }
         }

@@ -68,7 +68,7 @@ final class SimUnaryCaller {
         long calledMs = ensemble.time.nowMs();
         boolean[] hasResponded = {false};
         node.clock().execute(() -> {
-            CompletableFuture<?> unused = call.apply(node.core().pipeline())
+            CompletableFuture<?> _ = call.apply(node.core().pipeline())
                     // An exception in a future would be lost, so the checks run outside of it.
                     .thenAccept(response -> ensemble.time.execute(() -> {
                         ensemble.oracle.sabotage.unaryResponse(response).ifPresent(delivered -> {

@@ -109,7 +109,7 @@ final class SimUnaryClient {
                 () -> {
                     SimNode node = ensemble.anyNode();
                     node.clock().execute(() -> {
-                        CompletableFuture<?> unused = new SimCalls(node).lock(late, WAIT_MS);
+                        var _ = new SimCalls(node).lock(late, WAIT_MS);
                     });
                 },
                 delayMs);
@@ -157,7 +157,7 @@ final class SimUnaryClient {
             boolean isLost = ensemble.random.nextInt(8) == 0;
             node.clock().execute(() -> {
                 // An exception in a future would be lost, so the response is handled outside of it.
-                CompletableFuture<?> unused = request.apply(new SimCalls(node))
+                CompletableFuture<?> _ = request.apply(new SimCalls(node))
                         .thenAccept(response -> ensemble.time.execute(() -> {
                             if (!isLost && call == calls) {
                                 onResponse(response, then);

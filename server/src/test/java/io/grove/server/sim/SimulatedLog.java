@@ -73,7 +73,7 @@ public final class SimulatedLog {
 
     /** Starts or restarts a member's replica. */
     Replica join(MemberId id, AppliedListener applied, LeadershipListener leadership) {
-        Disk disk = disks.computeIfAbsent(id, unused -> new Disk(MachineState.EMPTY, 0));
+        Disk disk = disks.computeIfAbsent(id, _ -> new Disk(MachineState.EMPTY, 0));
         Replica replica = new Replica(id, applied, leadership);
         replicas.removeIf(old -> old.id.equals(id));
         replicas.add(replica);

@@ -128,7 +128,7 @@ class StoredResultsTest {
         for (int sessions = 0; sessions < 30; sessions++) {
             Credential session = open(SHOP);
             for (int number = 1; number <= 8; number++) {
-                CompletableFuture<?> unused = submit(SHOP, session, number, missing);
+                var _ = submit(SHOP, session, number, missing);
                 ensemble.time.advance(20);
             }
         }

@@ -311,7 +311,7 @@ class TenantLimitsTest {
     @Test
     void deletionsThatFailAreLimited() {
         limit("a", ANN, rate(1, 1));
-        var unused = unary(ANN, new Request.Write(States.create("/a/x", null), null));
+        var _ = unary(ANN, new Request.Write(States.create("/a/x", null), null));
         ensemble.time.advance(300);
         ZnodePath path = new ZnodePath("/a/x");
         Command.Delete delete = new Command.Delete(path, Expected.ANY);
@@ -384,7 +384,7 @@ class TenantLimitsTest {
             ensemble.cores.get(0).pipeline().watch(watch, next, ANN, task -> {}, () -> {});
         }
 
-        var unused = unary(ANN, set("/a"));
+        var _ = unary(ANN, set("/a"));
         ensemble.time.advance(300);
 
         assertThat(ensemble.cores.get(0).tenantUse("a").watches()).isEqualTo(2);
@@ -397,7 +397,7 @@ class TenantLimitsTest {
         RequestPipeline pipeline = ensemble.cores.get(0).pipeline();
         AccessEdit bind = new AccessEdit.Bind("a.owner", BEN.identities().get(0));
         for (int i = 0; i < 20; i++) {
-            var unused = pipeline.changeAccess(change(bind), ANN, 1_000);
+            var _ = pipeline.changeAccess(change(bind), ANN, 1_000);
         }
         ensemble.time.advance(300);
 

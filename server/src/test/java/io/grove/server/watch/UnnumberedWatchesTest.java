@@ -97,7 +97,7 @@ class UnnumberedWatchesTest {
             watched.put(
                     sink,
                     IntStream.range(0, 30)
-                            .filter(unused -> random.nextDouble() < density)
+                            .filter(_ -> random.nextDouble() < density)
                             .mapToObj(UnnumberedWatchesTest::path)
                             .toList());
             watched.get(sink).forEach(path -> table.add(sink, new Watch(1, path, WatchMode.ONE_SHOT_DATA)));

@@ -302,7 +302,7 @@ class StateGateTest {
     }
 
     private void pass(List<CommandEnvelope> envelopes) {
-        CompletableFuture<Void> unused = gate.pass(new Batch(1, envelopes), batch -> {
+        CompletableFuture<Void> _ = gate.pass(new Batch(1, envelopes), batch -> {
             log.add(new Proposed(batch, new CompletableFuture<>()));
             return log.getLast().applied();
         });

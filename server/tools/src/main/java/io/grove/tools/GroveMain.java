@@ -99,7 +99,7 @@ public final class GroveMain {
     /** Exits when the parent process exits, even if the parent was killed. */
     private static void stopWithParent() {
         Supervisor.commandProcess().parent().map(ProcessHandle::onExit).ifPresent(end -> {
-            CompletableFuture<Void> unused = end.thenRun(() -> System.exit(0));
+            CompletableFuture<Void> _ = end.thenRun(() -> System.exit(0));
         });
     }
 }

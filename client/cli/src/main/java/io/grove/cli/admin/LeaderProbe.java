@@ -36,7 +36,7 @@ final class LeaderProbe {
             if (outcome.isDone()) {
                 return;
             }
-            var unused = probe.get().whenComplete((response, failure) -> {
+            var _ = probe.get().whenComplete((response, failure) -> {
                 if (failure instanceof GroveException why && LEADERLESS.contains(why.reason())) {
                     outcome.completeExceptionally(new GroveException(
                             Reason.OUTCOME_UNKNOWN,

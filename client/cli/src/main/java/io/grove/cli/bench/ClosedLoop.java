@@ -27,7 +27,7 @@ public final class ClosedLoop {
             return;
         }
         long begun = System.nanoTime();
-        var unused = operation.get().whenComplete((response, failure) -> {
+        var _ = operation.get().whenComplete((response, failure) -> {
             if (failure == null) {
                 latencies.recordValue(Math.min(System.nanoTime() - begun, LATENCY_MAX_NANOS));
                 keep(operation);

@@ -75,7 +75,7 @@ final class FanOut implements Load {
         }
 
         private void change(BenchClient client) {
-            var unused = client.client()
+            var _ = client.client()
                     .set(path, client.value(), SetOptions.any())
                     .exceptionally(failure -> {
                         waiting.values().forEach(event -> event.completeExceptionally(failure));

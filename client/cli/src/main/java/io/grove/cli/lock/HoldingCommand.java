@@ -175,7 +175,7 @@ abstract class HoldingCommand extends ConnectedCommand {
      */
     final <T> Optional<T> await(
             GroveClient client, CompletableFuture<T> outcome, @Nullable Duration limit, SignalRelay signals) {
-        var unused = signals.stopped().thenRun(() -> outcome.cancel(false));
+        var _ = signals.stopped().thenRun(() -> outcome.cancel(false));
         if (limit != null) {
             DaemonThreads.runAfter(
                     limit.toMillis(),

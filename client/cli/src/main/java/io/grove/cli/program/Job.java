@@ -105,7 +105,7 @@ public final class Job implements AutoCloseable {
             String list = known.size() > NAMED_MAX ? names + " and " + (known.size() - NAMED_MAX) + " more" : names;
             // Reports on another thread, because printing to a full pipe must not stop the caller from terminating the
             // job.
-            var unused = CompletableFuture.runAsync(() -> outlived.accept(list), THREADS);
+            var _ = CompletableFuture.runAsync(() -> outlived.accept(list), THREADS);
         }
         return false;
     }
@@ -127,7 +127,7 @@ public final class Job implements AutoCloseable {
 
     /** Finds the processes ahead of time, for {@link #killKnown}. */
     void locate() {
-        var unused = search();
+        var _ = search();
     }
 
     /**

@@ -52,7 +52,7 @@ final class Keeper implements AutoCloseable {
      */
     void follow(Child program) {
         program.handle().ifPresent(process -> send("program=" + process.pid()));
-        var unused = program.ended().thenRun(() -> send("program="));
+        var _ = program.ended().thenRun(() -> send("program="));
     }
 
     /** Notifies the shell that the job is over, so that it kills nothing. */

@@ -79,7 +79,7 @@ final class VmParent implements Parent {
         }
         List<String> words = new ArrayList<>(List.of("/bin/sh", "-c", "kill -s \"$0\" \"$@\"", signal.name()));
         processes.forEach(process -> words.add(Long.toString(process.pid())));
-        var unused = Processes.succeeds(new ProcessBuilder(words).redirectError(Redirect.DISCARD));
+        var _ = Processes.succeeds(new ProcessBuilder(words).redirectError(Redirect.DISCARD));
     }
 
     @Override

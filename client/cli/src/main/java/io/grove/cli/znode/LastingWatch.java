@@ -153,7 +153,7 @@ final class LastingWatch implements AutoCloseable {
     @Override
     public void close() {
         if (client.equals(first)) {
-            var unused = first.removeWatches(target.path(), part);
+            var _ = first.removeWatches(target.path(), part);
         } else {
             client.close();
         }

@@ -113,7 +113,7 @@ final class WatchedProgram {
             }
         };
         ChangeRunner runner = new ChangeRunner(words(arguments), times(), file, from, znodes::get, failures);
-        var unused = signal.stopped().thenRun(runner::stop).thenRun(znodes::close);
+        var _ = signal.stopped().thenRun(runner::stop).thenRun(znodes::close);
         WatchOptions resumed =
                 target.options().withDetail(WatchOptions.Detail.DATA).resumingFrom(Math.min(now, from.watchedFrom()));
         try (znodes;

@@ -94,7 +94,7 @@ final class Candidacy {
         current = session;
         CompletableFuture<Leadership> campaign =
                 new LeaderElection(session, path, name.toString().getBytes(UTF_8)).campaign();
-        var unused = campaign.whenComplete((won, failure) -> {
+        var _ = campaign.whenComplete((won, failure) -> {
             if (failure == null) {
                 elected(session, won);
             } else {
@@ -129,7 +129,7 @@ final class Candidacy {
     private void elected(GroveClient session, Leadership won) {
         joined();
         leadership = won;
-        var unused =
+        var _ =
                 won.lost().thenCompose(lost -> won.resign()).whenComplete((done, failure) -> campaignAgain(session));
     }
 

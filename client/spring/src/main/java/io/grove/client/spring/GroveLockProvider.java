@@ -50,7 +50,7 @@ public final class GroveLockProvider implements LockProvider {
             throw new LockException("the job " + job.getName() + " is not run: " + e.getMessage(), e);
         }
         if (lock.isEmpty()) {
-            var unused = name.inspect(session, znode);
+            var _ = name.inspect(session, znode);
         }
         return lock.map(held -> new JobLock(job, held));
     }

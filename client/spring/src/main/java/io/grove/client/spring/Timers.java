@@ -21,13 +21,13 @@ final class Timers {
     private Timers() {}
 
     static void run(Duration delay, Runnable task) {
-        var unused = schedule(delay, task);
+        var _ = schedule(delay, task);
     }
 
     /** Runs the task after the delay, unless the future completes first. */
     static void unlessDone(CompletableFuture<?> future, Duration delay, Runnable task) {
         Future<?> timer = schedule(delay, task);
-        var unused = future.whenComplete((value, failure) -> timer.cancel(false));
+        var _ = future.whenComplete((value, failure) -> timer.cancel(false));
     }
 
     private static Future<?> schedule(Duration delay, Runnable task) {

@@ -61,7 +61,7 @@ public final class CallbackQueue {
         } catch (Throwable e) {
             LOG.warn("event=listener_failed", e);
         } finally {
-            var unused = Thread.interrupted(); // Clears the interrupt flag for the next callback.
+            var _ = Thread.interrupted(); // Clears the interrupt flag for the next callback.
         }
     }
 }

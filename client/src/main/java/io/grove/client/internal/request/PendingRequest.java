@@ -155,7 +155,7 @@ public final class PendingRequest<T> {
 
     /** Fails the future immediately. Only valid before the application has the future. */
     public void reject(GroveException error) {
-        var unused = promise.rejected(error);
+        var _ = promise.rejected(error);
     }
 
     /** Whether the error is NO_WATCH for a watch removal, which is treated as success. */

@@ -18,7 +18,7 @@ final class AddressRotation {
 
     /** The address order for the next connection; {@code found} is not empty. */
     synchronized List<InetAddress> next(MemberAddress name, List<InetAddress> found) {
-        List<InetAddress> earlier = tried.computeIfAbsent(name, unused -> new ArrayList<>());
+        List<InetAddress> earlier = tried.computeIfAbsent(name, _ -> new ArrayList<>());
         earlier.retainAll(found);
         List<InetAddress> order =
                 found.stream().sorted(Comparator.comparingInt(earlier::indexOf)).toList();

@@ -89,7 +89,7 @@ final class CallbackThreads implements Executor {
     }
 
     private void checkLater() {
-        var unused = TIMER.schedule(this::check, CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS);
+        var _ = TIMER.schedule(this::check, CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
 
     private void check() {

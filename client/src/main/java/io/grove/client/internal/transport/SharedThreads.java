@@ -72,7 +72,7 @@ public final class SharedThreads {
     synchronized void leaveLoop() {
         users--;
         if (users == 0 && loops != null) {
-            Future<?> unused = loops.shutdownGracefully(0, SHUTDOWN_GRACE_MS, TimeUnit.MILLISECONDS);
+            var _ = loops.shutdownGracefully(0, SHUTDOWN_GRACE_MS, TimeUnit.MILLISECONDS);
             loops = null;
         }
     }

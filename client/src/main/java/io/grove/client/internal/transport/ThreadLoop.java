@@ -95,7 +95,7 @@ public final class ThreadLoop implements Loop {
     private void leaveAfterChannels() {
         channels.removeIf(channel -> channel.shutdownNow().isTerminated());
         if (!channels.isEmpty()) {
-            Future<?> unused = thread.schedule(this::leaveAfterChannels, CHECK_MS, TimeUnit.MILLISECONDS);
+            Future<?> _ = thread.schedule(this::leaveAfterChannels, CHECK_MS, TimeUnit.MILLISECONDS);
             return;
         }
         SharedThreads.OF_PROCESS.leaveLoop();

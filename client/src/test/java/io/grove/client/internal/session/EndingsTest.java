@@ -126,7 +126,7 @@ class EndingsTest {
     private void watch(String name, CompletableFuture<?> future) {
         futures.put(name, future);
         if (!future.isDone()) {
-            var unused = future.whenComplete((value, failure) -> wasCallback.put(name, test.isCallingBack));
+            var _ = future.whenComplete((value, failure) -> wasCallback.put(name, test.isCallingBack));
         }
     }
 

@@ -179,7 +179,7 @@ class LeaseTest {
         test.await(test.client.addWatch("/", WatchMode.PERSISTENT, event -> {}));
         test.holdCallbacks = true;
         for (int i = 0; i < 50; i++) {
-            var unused = test.client.create("/n" + i, null, CreateOptions.persistent());
+            var _ = test.client.create("/n" + i, null, CreateOptions.persistent());
         }
 
         for (int ms = 0; ms < 3 * TestClient.TIMEOUT_MS; ms += 10) {

@@ -127,7 +127,7 @@ class ProxyFaultsTest {
     @Test
     void controlFramesKeepTheStreamDuringAnUploadWhileTheLeaseLasts() {
         test.dialer.mute.add(test.dialer.last().member);
-        var unused = write(100_000);
+        var _ = write(100_000);
 
         trickle(13, TIMEOUT_MS);
         assertThat(streams).hasSize(1);
@@ -140,7 +140,7 @@ class ProxyFaultsTest {
     void unreadBytesDoNotSuppressTheProbeThatExtendsTheLease() {
         test.holdCallbacks = true;
         for (int i = 0; i < 50; i++) {
-            var unused = write(1);
+            var _ = write(1);
         }
 
         trickle(1_000, 2 * TIMEOUT_MS);
@@ -154,7 +154,7 @@ class ProxyFaultsTest {
         FakeDialer.Stream first = test.dialer.last();
         first.arrived.clear();
         test.ensemble.hold();
-        var unused = write(100_000);
+        var _ = write(100_000);
         test.loop.advance(10);
         assertThat(first.arrived).extracting(ConnectRequest::hasHeartbeat).containsExactly(true, false);
         test.dialer.mute.add(first.member);

@@ -97,7 +97,7 @@ class CallbackThreadsTest {
         assertThat(begun.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
         // Releases the callbacks from the pool's own timer, so that its checks for blocked threads end while the
         // callbacks still block.
-        var unused = CallbackThreads.TIMER.schedule(released::countDown, 50, TimeUnit.MILLISECONDS);
+        var _ = CallbackThreads.TIMER.schedule(released::countDown, 50, TimeUnit.MILLISECONDS);
         await(released);
 
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);

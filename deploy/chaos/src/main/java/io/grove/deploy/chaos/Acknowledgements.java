@@ -36,6 +36,6 @@ final class Acknowledgements {
     }
 
     private NavigableSet<Long> times(String member) {
-        return timesByMember.computeIfAbsent(member, unused -> new TreeSet<>());
+        return timesByMember.computeIfAbsent(member, _ -> new TreeSet<>());
     }
 }

@@ -122,7 +122,7 @@ final class JsonCaller {
         long delayMs = random.nextLong(2L << random.nextInt(DELAY_DOUBLINGS));
         CompletableFuture.delayedExecutor(delayMs, TimeUnit.MILLISECONDS, Runnable::run)
                 .execute(() -> {
-                    Future<?> unused = send(post);
+                    var _ = send(post);
                 });
     }
 

@@ -66,7 +66,7 @@ final class Prober implements AutoCloseable {
         }
         long step = recorder.step();
         long invoked = recorder.now();
-        CompletableFuture<Long> unused = target.reader().sync().whenComplete((zxid, failure) -> {
+        CompletableFuture<Long> _ = target.reader().sync().whenComplete((zxid, failure) -> {
             target.permits().release();
             if (failure == null) {
                 String name = "prober." + target.member();

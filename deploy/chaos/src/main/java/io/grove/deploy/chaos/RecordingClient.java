@@ -88,7 +88,7 @@ final class RecordingClient extends UnrecordedClient {
     }
 
     private void abandon() {
-        CompletableFuture<Void> unused = client.closeAsync();
+        var _ = client.closeAsync();
     }
 
     private void sessionChanged(SessionEvent event) {

@@ -80,7 +80,7 @@ final class Report {
     }
 
     void add(Theme theme, List<Entry> history, Verdict verdict, Disruptions disruptions) {
-        Row row = rows.computeIfAbsent(theme, unused -> new Row());
+        Row row = rows.computeIfAbsent(theme, _ -> new Row());
         row.rounds++;
         row.faults += history.stream().filter(Entry.Fault.class::isInstance).count();
         row.elections += disruptions.elections();

@@ -166,7 +166,7 @@ final class Reshuffle {
      */
     private static Optional<List<MemberDescription>> settled(GroveAdmin admin) {
         try {
-            String unused = admin.transferLeadership("")
+            String _ = admin.transferLeadership("")
                     .handle(Reshuffle::requireSettled)
                     .join();
             return Optional.of(admin.members().join())

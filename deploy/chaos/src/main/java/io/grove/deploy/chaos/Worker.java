@@ -101,7 +101,7 @@ final class Worker {
 
     private void begin(Operations operations) {
         pending.incrementAndGet();
-        CompletableFuture<?> unused = operations.next().whenComplete((done, failure) -> pending.decrementAndGet());
+        CompletableFuture<?> _ = operations.next().whenComplete((done, failure) -> pending.decrementAndGet());
     }
 
     private @Nullable RecordingClient connect() throws InterruptedException {

@@ -74,7 +74,7 @@ final class WriteProber implements AutoCloseable {
                 .timeout(timeout)
                 .POST(HttpRequest.BodyPublishers.ofString("{\"path\":\"" + path + "\"}"))
                 .build();
-        CompletableFuture<Void> unused = HTTP.sendAsync(request, HttpResponse.BodyHandlers.discarding())
+        CompletableFuture<Void> _ = HTTP.sendAsync(request, HttpResponse.BodyHandlers.discarding())
                 .thenAccept(response -> {
                     if (response.statusCode() == OK) {
                         acknowledgements.add(member.id(), System.nanoTime());

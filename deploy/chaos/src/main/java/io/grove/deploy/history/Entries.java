@@ -52,7 +52,7 @@ record Entries(
 
     static <K, T> Map<K, List<T>> groups(List<T> items, Function<T, K> key) {
         Map<K, List<T>> groups = new LinkedHashMap<>();
-        items.forEach(item -> groups.computeIfAbsent(key.apply(item), unused -> new ArrayList<>())
+        items.forEach(item -> groups.computeIfAbsent(key.apply(item), _ -> new ArrayList<>())
                 .add(item));
         return groups;
     }

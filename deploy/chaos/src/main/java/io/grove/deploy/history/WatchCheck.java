@@ -37,7 +37,7 @@ final class WatchCheck {
     }
 
     private static void add(Map<String, List<Entry>> lists, String client, Entry entry) {
-        lists.computeIfAbsent(client, unused -> new ArrayList<>()).add(entry);
+        lists.computeIfAbsent(client, _ -> new ArrayList<>()).add(entry);
     }
 
     /** All watches: those from AddWatch requests, and those that reads registered. */

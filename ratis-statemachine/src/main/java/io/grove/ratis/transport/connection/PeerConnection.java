@@ -77,7 +77,7 @@ public final class PeerConnection implements Closeable {
         link.channel().socket().setSoTimeout(timeoutMs);
         in.mark(1);
         try {
-            int unused = in.read();
+            var _ = in.read();
         } catch (SocketTimeoutException e) {
             return false;
         }

@@ -105,7 +105,7 @@ public final class SpareLinks {
     public void ensure(RaftPeerId peer, Opening opening) {
         Spare spare = spares.get(peer);
         if (spare == null || spare.since().elapsedTimeMs() > ageMaxMs / 2) {
-            CompletableFuture<Void> unused = prepare(peer, opening);
+            var _ = prepare(peer, opening);
         }
     }
 

@@ -48,7 +48,7 @@ public final class MoveAdvice {
 
     private static boolean isAllowed(Setting<?> setting, String text) {
         try {
-            Object unused = setting.parser().apply(text);
+            var _ = setting.parser().apply(text);
             return SafeText.line(text).equals(text);
         } catch (IllegalArgumentException rejected) {
             return false;

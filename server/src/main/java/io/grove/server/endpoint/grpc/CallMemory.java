@@ -75,7 +75,7 @@ final class CallMemory {
 
     /** Runs a task after the event loop has served its other connections. */
     void later(Runnable task) {
-        Future<?> unused = loop.schedule(task, 0, TimeUnit.NANOSECONDS);
+        var _ = loop.schedule(task, 0, TimeUnit.NANOSECONDS);
     }
 
     /**

@@ -65,7 +65,7 @@ public final class ClientPortPlain implements InternalProtocolNegotiator.Protoco
             limit = context.executor()
                     .schedule(
                             () -> {
-                                Future<?> unused = context.close();
+                                var _ = context.close();
                             },
                             SILENCE_MS,
                             TimeUnit.MILLISECONDS);

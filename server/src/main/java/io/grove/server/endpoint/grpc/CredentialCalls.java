@@ -99,7 +99,7 @@ final class CredentialCalls implements ServerInterceptor {
                         known,
                         isWhole || proof.join().rejection() != null ? proof.join() : TOO_MUCH_HELD)));
         Executor loop = currentLoop.get();
-        CompletableFuture<Void> unused = proof.thenRun(() -> loop.execute(release));
+        CompletableFuture<Void> _ = proof.thenRun(() -> loop.execute(release));
         return held;
     }
 

@@ -50,7 +50,7 @@ final class FairReadHandler extends ChannelDuplexHandler {
         isPaused = !waiting.isEmpty();
         if (isPaused) {
             context.channel().config().setAutoRead(false);
-            Future<?> unused = context.executor().schedule(() -> nextRound(context), 0, TimeUnit.NANOSECONDS);
+            Future<?> _ = context.executor().schedule(() -> nextRound(context), 0, TimeUnit.NANOSECONDS);
         }
     }
 

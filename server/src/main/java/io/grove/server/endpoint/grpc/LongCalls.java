@@ -157,7 +157,7 @@ final class LongCalls {
         }
 
         void endWith(CompletableFuture<?> work) {
-            CompletableFuture<?> unused = work.whenComplete((done, failure) -> {
+            CompletableFuture<?> _ = work.whenComplete((done, failure) -> {
                 response.end();
                 if (failure == null || observer.isCancelled()) {
                     end(null);

@@ -48,7 +48,7 @@ final class MemberCallResponses {
             reject(operation, observer, e.rejection(), start);
             return;
         }
-        CompletableFuture<?> unused = response.whenComplete((message, failure) -> {
+        CompletableFuture<?> _ = response.whenComplete((message, failure) -> {
             if (failure != null) {
                 reject(operation, observer, rejection(failure), start);
                 return;

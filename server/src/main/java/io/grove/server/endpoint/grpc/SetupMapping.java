@@ -51,7 +51,7 @@ final class SetupMapping {
         Stream.Builder<Identity> all = Stream.<Identity>builder().add(Identity.ANYONE);
         Znode top = Objects.requireNonNull(state.tree().find(SystemPaths.ZOOKEEPER));
         top.acl().entries().forEach(entry -> all.add(entry.identity()));
-        state.access().roles().forEach((name, role) -> role.members().forEach((member, unused) -> all.add(member)));
+        state.access().roles().forEach((name, role) -> role.members().forEach((member, _) -> all.add(member)));
         return all.build()
                 .filter(named -> named.toString().matches(BROAD))
                 .distinct()

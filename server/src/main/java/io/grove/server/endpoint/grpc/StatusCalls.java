@@ -90,7 +90,7 @@ final class StatusCalls {
         boolean isFull = mayObserve && request.getChecks() == CheckDepth.CHECK_DEPTH_FULL;
         CompletableFuture<CheckReport> report =
                 isFull ? services.checks().full() : services.checks().quick();
-        CompletableFuture<?> unused = report.thenApply(this::checks)
+        CompletableFuture<?> _ = report.thenApply(this::checks)
                 .thenApply(checks -> status(request, mayObserve)
                         .setChecks(mayObserve ? checks : CheckMapping.withoutDetails(checks))
                         .build())

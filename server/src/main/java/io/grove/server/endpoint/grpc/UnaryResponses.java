@@ -120,7 +120,7 @@ final class UnaryResponses {
     /** Passes a response, which completes under the state lock, to the executor. */
     static void onResponse(
             CompletableFuture<ServerResponse> future, Executor executor, Consumer<ServerResponse> consumer) {
-        CompletableFuture<ServerResponse> unused =
+        CompletableFuture<ServerResponse> _ =
                 future.whenComplete((response, never) -> executor.execute(() -> consumer.accept(response)));
     }
 

@@ -123,7 +123,7 @@ final class ReadOnlyService {
     }
 
     private void checkLater() {
-        Future<?> unused = loop.schedule(this::check, CHECK_MS, TimeUnit.MILLISECONDS);
+        Future<?> _ = loop.schedule(this::check, CHECK_MS, TimeUnit.MILLISECONDS);
     }
 
     private void check() {
@@ -251,7 +251,7 @@ final class ReadOnlyService {
         if (later.isDone()) {
             completed(inProgress, request, later.join().reply());
         } else {
-            CompletableFuture<ServerResponse> unused = later.whenCompleteAsync(
+            CompletableFuture<ServerResponse> _ = later.whenCompleteAsync(
                     (response, failure) -> completed(inProgress, request, response == null ? null : response.reply()),
                     resume);
         }

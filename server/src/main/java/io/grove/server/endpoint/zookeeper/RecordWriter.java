@@ -58,7 +58,7 @@ final class RecordWriter {
         channel.flush();
         ChannelOutboundBuffer unsent = channel.unsafe().outboundBuffer();
         if (bytes > 0 && unsent != null && !unsent.isEmpty() && memory.force(bytes)) {
-            Future<?> unused = channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(sent -> memory.release(bytes));
+            Future<?> _ = channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(sent -> memory.release(bytes));
         }
     }
 
@@ -105,7 +105,7 @@ final class RecordWriter {
 
     private void write(ByteBuf frame, int count) {
         unflushedBytes += frame.readableBytes();
-        Future<?> unused = channel.write(frame, channel.voidPromise());
+        var _ = channel.write(frame, channel.voidPromise());
         traffic.framesSent(count);
     }
 
@@ -186,10 +186,10 @@ final class RecordWriter {
      * thread.
      */
     void abandon() {
-        Future<?> unused = channel.eventLoop().schedule(this::closeNow, CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+        Future<?> _ = channel.eventLoop().schedule(this::closeNow, CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
     }
 
     private void closeNow() {
-        Future<?> unused = channel.close();
+        var _ = channel.close();
     }
 }

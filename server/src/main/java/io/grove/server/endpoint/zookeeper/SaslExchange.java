@@ -106,7 +106,7 @@ final class SaslExchange {
 
     private <T> void await(CompletableFuture<T> later, Consumer<T> next) {
         isBusy = true;
-        CompletableFuture<T> unused = later.whenComplete((result, failure) -> loop.execute(() -> {
+        CompletableFuture<T> _ = later.whenComplete((result, failure) -> loop.execute(() -> {
             isBusy = false;
             if (failure != null) {
                 end(String.valueOf(failure instanceof CompletionException ? failure.getCause() : failure));

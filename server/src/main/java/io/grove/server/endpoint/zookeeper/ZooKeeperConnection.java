@@ -115,7 +115,7 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
             }
         };
         try {
-            Future<?> unused = channel.eventLoop().schedule(task, 0, TimeUnit.NANOSECONDS);
+            var _ = channel.eventLoop().schedule(task, 0, TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException ended) {
             // The member is stopping, so the connection is closed too.
         }
@@ -125,7 +125,7 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
         endpoint.connections().opened(this);
-        Future<?> unused = channel.eventLoop()
+        Future<?> _ = channel.eventLoop()
                 .schedule(
                         () -> {
                             if (!isHandshakeRead) {
@@ -200,7 +200,7 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
     private void retryIfThrottled() {
         if ((requests.isThrottled() || frames.isWaitingForMemory()) && !isRetryScheduled && !responses.isEnded()) {
             isRetryScheduled = true;
-            Future<?> unused = channel.eventLoop().schedule(this::retry, THROTTLED_MS, TimeUnit.MILLISECONDS);
+            Future<?> _ = channel.eventLoop().schedule(this::retry, THROTTLED_MS, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -314,7 +314,7 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
         ReadOnlyAdmission admission = endpoint.connections().readOnlyAdmission();
         if (endpoint.services().core().isInContact()) {
             admission.reset();
-            Future<?> unused = channel.eventLoop()
+            Future<?> _ = channel.eventLoop()
                     .schedule(() -> beganReadOnly(handshake), ReadOnlyService.CHECK_MS, TimeUnit.MILLISECONDS);
             return false;
         }
@@ -352,7 +352,7 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
         try {
             responses.drain();
         } catch (RuntimeException | Error e) {
-            Future<?> unused = channel.close(); // A frame may be lost, so the stream must end.
+            var _ = channel.close(); // A frame may be lost, so the stream must end.
             throw e;
         }
         if (requests.size() < pending && !channel.config().isAutoRead()) {

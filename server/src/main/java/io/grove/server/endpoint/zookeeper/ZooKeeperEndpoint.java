@@ -103,7 +103,7 @@ public final class ZooKeeperEndpoint implements AutoCloseable {
                 if (isAdmitted(channel)) {
                     serve.accept(channel);
                 } else {
-                    Future<?> unused = channel.close();
+                    var _ = channel.close();
                 }
             }
         };
@@ -126,7 +126,7 @@ public final class ZooKeeperEndpoint implements AutoCloseable {
     private boolean isAdmitted(Channel channel) {
         String address = Callers.address(channel);
         connections.enter(address);
-        Future<?> unused = channel.closeFuture().addListener(closed -> connections.leave(address));
+        Future<?> _ = channel.closeFuture().addListener(closed -> connections.leave(address));
         return connections.admits(channel, true);
     }
 
@@ -138,7 +138,7 @@ public final class ZooKeeperEndpoint implements AutoCloseable {
     /** Accepts no new connections; open ones continue. */
     public void drain() {
         for (Channel bound : listening) {
-            Future<?> unused = bound.close().awaitUninterruptibly();
+            var _ = bound.close().awaitUninterruptibly();
         }
         listening.clear();
     }

@@ -189,7 +189,7 @@ class EveryErrorTest {
      */
     private static ErrorReason whileAnotherIsAdded() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            var unused = ClusterServiceGrpc.newFutureStub(channel())
+            var _ = ClusterServiceGrpc.newFutureStub(channel())
                     .addMember(request("127.0.0.1:" + silent.getLocalPort()));
             // The first change is in progress once the leader has connected; before that, a second change could
             // overtake it.
@@ -209,7 +209,7 @@ class EveryErrorTest {
     }
 
     private static void add(String peerAddress) {
-        var unused = cluster().addMember(request(peerAddress));
+        var _ = cluster().addMember(request(peerAddress));
     }
 
     private static AddMemberRequest request(String peerAddress) {
@@ -245,7 +245,7 @@ class EveryErrorTest {
                 .setIdentity(Identity.newBuilder().setScheme("world").setId("anyone"))
                 .addPermissions(Permission.PERMISSION_READ)
                 .build();
-        var unused = tree().create(CreateRequest.newBuilder()
+        var _ = tree().create(CreateRequest.newBuilder()
                 .setPath(path)
                 .setAcl(Acl.newBuilder().addEntries(read))
                 .build());
@@ -310,7 +310,7 @@ class EveryErrorTest {
                 GroveServer server = FirstLevel.start(old)) {
             assertThat(server.isReady()).isTrue();
             return rejection(() -> {
-                var unused = AccessServiceGrpc.newBlockingStub(old.channel("m1"))
+                var _ = AccessServiceGrpc.newBlockingStub(old.channel("m1"))
                         .changeAccess(ChangeAccessRequest.newBuilder()
                                 .addEdits(AccessEdit.newBuilder().setAddUser("ann"))
                                 .build());
@@ -353,7 +353,7 @@ class EveryErrorTest {
 
     private static ErrorReason written(TestEnsemble isolated) {
         return rejection(() -> {
-            var unused = TreeServiceGrpc.newBlockingStub(isolated.channel("m1"))
+            var _ = TreeServiceGrpc.newBlockingStub(isolated.channel("m1"))
                     .create(CreateRequest.newBuilder().setPath("/a").build());
         });
     }
@@ -376,7 +376,7 @@ class EveryErrorTest {
                     }
                 });
         // Uses the same connection, so once this read returns, the create is waiting for a leader.
-        var unused = TreeServiceGrpc.newBlockingStub(isolated.channel("m1"))
+        var _ = TreeServiceGrpc.newBlockingStub(isolated.channel("m1"))
                 .exists(ExistsRequest.newBuilder()
                         .setPath("/")
                         .setRead(ReadOptions.newBuilder().setConsistency(Consistency.CONSISTENCY_STALE))
@@ -401,7 +401,7 @@ class EveryErrorTest {
                 InProcessChannelBuilder.forName("defect").directExecutor().build();
         try {
             return rejection(() -> {
-                var unused = TreeServiceGrpc.newBlockingStub(channel).create(CreateRequest.getDefaultInstance());
+                var _ = TreeServiceGrpc.newBlockingStub(channel).create(CreateRequest.getDefaultInstance());
             });
         } finally {
             channel.shutdownNow();
@@ -410,11 +410,11 @@ class EveryErrorTest {
     }
 
     private static void create(String path) {
-        var unused = tree().create(CreateRequest.newBuilder().setPath(path).build());
+        var _ = tree().create(CreateRequest.newBuilder().setPath(path).build());
     }
 
     private static void createEphemeral(String path, SessionCredential owner) {
-        var unused = tree().create(CreateRequest.newBuilder()
+        var _ = tree().create(CreateRequest.newBuilder()
                 .setPath(path)
                 .setMode(CreateMode.CREATE_MODE_EPHEMERAL)
                 .setOwner(owner)
@@ -422,7 +422,7 @@ class EveryErrorTest {
     }
 
     private static void set(String path, long version, String data) {
-        var unused = tree().set(SetRequest.newBuilder()
+        var _ = tree().set(SetRequest.newBuilder()
                 .setPath(path)
                 .setExpectedVersion(version)
                 .setData(ByteString.copyFromUtf8(data))
@@ -430,7 +430,7 @@ class EveryErrorTest {
     }
 
     private static void close(SessionCredential session) {
-        var unused = SessionServiceGrpc.newBlockingStub(channel())
+        var _ = SessionServiceGrpc.newBlockingStub(channel())
                 .closeSession(
                         CloseSessionRequest.newBuilder().setSession(session).build());
     }

@@ -50,7 +50,7 @@ final class Narrator implements AutoCloseable {
         this.terminal = terminal;
         this.steps = steps;
         if (terminal) {
-            Future<?> unused = redrawer.scheduleAtFixedRate(
+            Future<?> _ = redrawer.scheduleAtFixedRate(
                     this::redraw, REDRAW.toMillis(), REDRAW.toMillis(), TimeUnit.MILLISECONDS);
         }
     }

@@ -19,7 +19,7 @@ public final class ReplayProgress implements Replay.Progress, AutoCloseable {
 
     /** Starts reporting. {@code lines} is called from another thread, until {@link #close}. */
     public ReplayProgress(Consumer<String> lines) {
-        ScheduledTask unused = timer.repeat(() -> report(lines), EVERY_MS);
+        ScheduledTask _ = timer.repeat(() -> report(lines), EVERY_MS);
     }
 
     /** Reports only if the line has changed, so that a replay that waits for a pager does not write over its screen. */

@@ -57,7 +57,7 @@ public final class WriteLoad implements AutoCloseable {
             load.close();
             throw e;
         }
-        Future<?> unused = load.ticker.scheduleAtFixedRate(
+        Future<?> _ = load.ticker.scheduleAtFixedRate(
                 () -> load.sessions.forEach(session -> session.write(rate.writesPerBurst())),
                 0,
                 BURST_INTERVAL.toMillis(),

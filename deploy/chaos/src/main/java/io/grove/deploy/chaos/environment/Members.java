@@ -60,7 +60,7 @@ public final class Members implements AutoCloseable {
         ids().forEach(this::noteStart);
         ensemble.startAll();
         ensemble.awaitReady(deadline);
-        Future<?> unused = supervisor.scheduleWithFixedDelay(
+        Future<?> _ = supervisor.scheduleWithFixedDelay(
                 this::checkProcesses, CHECK_INTERVAL_MS, CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
 

@@ -44,7 +44,7 @@ final class LockCampaign {
         try {
             CompletionService<Boolean> results = new ExecutorCompletionService<>(threads);
             for (LockSite site : sites) {
-                Future<Boolean> unused = results.submit(() -> {
+                Future<Boolean> _ = results.submit(() -> {
                     work(site);
                     return true;
                 });

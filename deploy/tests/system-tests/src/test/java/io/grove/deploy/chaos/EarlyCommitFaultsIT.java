@@ -77,7 +77,7 @@ class EarlyCommitFaultsIT {
             equipment.thaw();
             // Closes without waiting, because a partitioned client or member would block until it reaches the others.
             for (RecordingClient client : clients) {
-                var unused = client.closeAsync();
+                var _ = client.closeAsync();
             }
             for (String id : ensemble.layout().ids()) {
                 ensemble.kill(id);
@@ -212,7 +212,7 @@ class EarlyCommitFaultsIT {
         equipment.thaw();
         equipment.network().remove(drops);
         Deadline.after(TIMEOUT.multipliedBy(3)).await("responses to all calls", recorder::isQuiet);
-        var unused = ensemble.awaitAgreement(Distribution.longDeadline());
+        var _ = ensemble.awaitAgreement(Distribution.longDeadline());
         assertThat(violations()).isEmpty();
     }
 

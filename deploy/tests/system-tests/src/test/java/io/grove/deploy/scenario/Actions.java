@@ -81,13 +81,13 @@ final class Actions {
     }
 
     private static CompletableFuture<Value> nothing(CompletableFuture<?> call) {
-        return result(call, unused -> Json.NULL);
+        return result(call, _ -> Json.NULL);
     }
 
     /** Converts the result of a call. Canceling the returned future cancels the call. */
     private static <T> CompletableFuture<Value> result(CompletableFuture<T> call, Function<T, Value> json) {
         CompletableFuture<Value> result = call.thenApply(json);
-        var unused = result.whenComplete((value, failure) -> call.cancel(true));
+        var _ = result.whenComplete((value, failure) -> call.cancel(true));
         return result;
     }
 
@@ -103,7 +103,7 @@ final class Actions {
             throws InterruptedException {
         DistributedLock lock = arguments.containsFields("object")
                 ? sharedLocks.computeIfAbsent(
-                        new Named(client, Json.string(arguments, "object")), unused -> lockOf(client, arguments))
+                        new Named(client, Json.string(arguments, "object")), _ -> lockOf(client, arguments))
                 : lockOf(client, arguments);
         String name = Json.string(arguments, "as");
         if (!arguments.containsFields("timeoutMs")) {
@@ -242,7 +242,7 @@ final class Actions {
         CompletableFuture<Void> joined = client.inEachSession(
                 session -> new GroupMembership(session, path).join(name, data),
                 () -> token.equals(memberships.get(member)));
-        var unused = joined.whenComplete((done, failure) -> {
+        var _ = joined.whenComplete((done, failure) -> {
             if (failure != null) {
                 memberships.remove(member, token);
             }

@@ -31,7 +31,7 @@ final class ScenarioClient implements AutoCloseable {
         first = Grove.connect(config);
         sessions = new LastingClient(() -> first.state() == SessionState.EXPIRED ? next(config) : first);
         sessions.onSession(client -> {
-            var unused = client.connected().thenAccept(session -> lastSessionId = session.id());
+            var _ = client.connected().thenAccept(session -> lastSessionId = session.id());
         });
     }
 

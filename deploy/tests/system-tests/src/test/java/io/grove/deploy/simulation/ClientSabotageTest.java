@@ -82,7 +82,7 @@ class ClientSabotageTest {
         List<String> found = new ArrayList<>();
         for (long seed = 1; seed <= SEEDS; seed++) {
             try {
-                SimRun unused = new SimRun(seed, new TreeSet<>(), ALL.get(promise));
+                var _ = new SimRun(seed, new TreeSet<>(), ALL.get(promise));
             } catch (AssertionError | RuntimeException violation) {
                 String message = String.valueOf(violation.getMessage());
                 if (message.contains(promise)) {

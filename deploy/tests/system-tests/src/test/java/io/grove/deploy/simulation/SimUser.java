@@ -150,13 +150,13 @@ final class SimUser {
         } else if (choice < 420) {
             noted(id, ordered(client.set(path(), data, SetOptions.any()), OperationResult.Updated::zxid, true));
         } else {
-            var unused = ordered(client.delete(path(), DeleteOptions.any()), OperationResult.Deleted::zxid, true);
+            var _ = ordered(client.delete(path(), DeleteOptions.any()), OperationResult.Deleted::zxid, true);
         }
     }
 
     private void noted(String id, CompletableFuture<?> write) {
         outcomes.put(id, "unknown");
-        var unused = write.whenComplete((done, failure) -> {
+        var _ = write.whenComplete((done, failure) -> {
             if (failure == null) {
                 outcomes.put(id, "done");
             } else {
@@ -184,7 +184,7 @@ final class SimUser {
         long acknowledged = run.acknowledgedZxid;
         String path = path();
         if (choice % 2 == 0) {
-            var unused = ordered(client.get(path, how), Znode::zxid, false)
+            var _ = ordered(client.get(path, how), Znode::zxid, false)
                     .thenAccept(got -> run.check(() -> {
                         io.grove.tree.Znode truth =
                                 ensemble.oracle.stateAt(got.zxid()).tree().find(new ZnodePath(path));
@@ -194,7 +194,7 @@ final class SimUser {
                         checkLinearizable(isLinearizable, got.zxid(), acknowledged);
                     }));
         } else {
-            var unused = ordered(client.exists(path, how), Existence::zxid, false)
+            var _ = ordered(client.exists(path, how), Existence::zxid, false)
                     .thenAccept(got -> run.check(() -> {
                         boolean exists =
                                 ensemble.oracle.stateAt(got.zxid()).tree().find(new ZnodePath(path)) != null;
@@ -218,7 +218,7 @@ final class SimUser {
         ExpectedEvents left = new ExpectedEvents(ensemble.oracle, from);
         WatchOptions options = WatchOptions.all().resumingFrom(from).reportingProgress();
         GroveClient of = client;
-        var unused = of.addWatch("/", WatchMode.PERSISTENT_RECURSIVE, options, run.checking(left))
+        var _ = of.addWatch("/", WatchMode.PERSISTENT_RECURSIVE, options, run.checking(left))
                 .thenAccept(done -> {
                     if (of.equals(client)) {
                         watch = left;

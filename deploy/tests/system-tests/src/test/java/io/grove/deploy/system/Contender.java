@@ -59,7 +59,7 @@ final class Contender {
         if (random.nextInt(4) == 0) {
             var unusedLimit = claim.waiting().orTimeout(random.nextInt(500), TimeUnit.MILLISECONDS);
         }
-        var unused = claim.granted()
+        var _ = claim.granted()
                 .thenCompose(grant -> use(holder, claim, grant))
                 .whenCompleteAsync((done, failure) -> next(recipe, finished));
     }

@@ -74,7 +74,7 @@ final class Crowd {
             return;
         }
         begun.incrementAndGet();
-        var unused = work.get().whenComplete((done, failure) -> {
+        var _ = work.get().whenComplete((done, failure) -> {
             ended.incrementAndGet();
             later(pauseMs, pauseMs, work);
         });

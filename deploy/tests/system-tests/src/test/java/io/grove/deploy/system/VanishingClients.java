@@ -38,7 +38,7 @@ final class VanishingClients {
     }
 
     void start() {
-        var unused = executor.scheduleWithFixedDelay(this::next, PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
+        var _ = executor.scheduleWithFixedDelay(this::next, PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
     }
 
     private void next() {

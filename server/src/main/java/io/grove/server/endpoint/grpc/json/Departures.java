@@ -26,7 +26,7 @@ public final class Departures {
             context.addListener(cancelled -> task.run(), Runnable::run);
             CompletableFuture<Void> inputEnd = INPUT_END.get(context);
             if (inputEnd != null) {
-                CompletableFuture<Void> unused = inputEnd.thenRun(task);
+                var _ = inputEnd.thenRun(task);
             }
         };
     }
