@@ -40,9 +40,9 @@ public record Root(String path) {
                 .toList();
         if (named.size() > 1) {
             throw new IllegalArgumentException(
-                    "the servers have different roots, '" + named.get(0) + "' and '" + named.get(1) + "'");
+                    "the servers have different roots, '" + named.getFirst() + "' and '" + named.get(1) + "'");
         }
-        return named.isEmpty() ? NONE : named.get(0);
+        return named.isEmpty() ? NONE : named.getFirst();
     }
 
     /** The server list without its roots. */

@@ -15,7 +15,7 @@ import java.util.OptionalLong;
 
 /** Converts identities, ACLs and quotas to messages and back. */
 final class AccessCodec {
-    private static final Identity ENSEMBLE = Caller.ENSEMBLE.identities().get(0);
+    private static final Identity ENSEMBLE = Caller.ENSEMBLE.identities().getFirst();
 
     private AccessCodec() {}
 
@@ -36,7 +36,7 @@ final class AccessCodec {
     }
 
     static Caller callerOf(List<Identity> identities) {
-        return identities.size() == 1 && identities.get(0).equals(ENSEMBLE) ? Caller.ENSEMBLE : new Caller(identities);
+        return identities.size() == 1 && identities.getFirst().equals(ENSEMBLE) ? Caller.ENSEMBLE : new Caller(identities);
     }
 
     static IdentityEntry encode(Identity identity) {

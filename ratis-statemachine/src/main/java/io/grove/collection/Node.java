@@ -42,7 +42,7 @@ abstract class Node<K extends Comparable<? super K>, V> {
             }
             level = above;
         }
-        return level.get(0);
+        return level.getFirst();
     }
 
     final int width() {

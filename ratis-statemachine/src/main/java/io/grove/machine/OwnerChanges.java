@@ -43,7 +43,7 @@ final class OwnerChanges {
                     || (checked.add(role) && draft.policy().tenantOfRole(role) == null)
                     || (edit instanceof AccessEdit.SetGrant grant
                             && !grant.path().isWithin(tenant.root()))) {
-                Tenant named = tenant == null ? owned.get(0) : tenant;
+                Tenant named = tenant == null ? owned.getFirst() : tenant;
                 return new Rejection(
                         ErrorCode.NO_AUTH,
                         Explanation.of("'" + edit.text() + "' needs ADMIN on " + SystemPaths.ZOOKEEPER

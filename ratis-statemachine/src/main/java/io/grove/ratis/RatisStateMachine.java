@@ -285,7 +285,7 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
 
     /** The state after these commands. */
     static MachineState after(MachineState before, List<Applied> done) {
-        return done.isEmpty() ? before : done.get(done.size() - 1).next();
+        return done.isEmpty() ? before : done.getLast().next();
     }
 
     /** The index of the last applied entry, with the zxid, time and digest of the state after it. */

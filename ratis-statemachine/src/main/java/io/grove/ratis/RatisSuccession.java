@@ -86,7 +86,7 @@ final class RatisSuccession implements Succession {
 
     private boolean isPortClosed(String address) {
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            socket.connect(route.addresses(HostPort.parse(address)).get(0), CONNECT_MS);
+            socket.connect(route.addresses(HostPort.parse(address)).getFirst(), CONNECT_MS);
             return false;
         } catch (ConnectException e) {
             return true;

@@ -39,7 +39,7 @@ public final class TlsFailure {
 
     private static String withoutCertificate(Throwable failure) {
         List<Throwable> causes = causes(failure).toList();
-        Throwable root = causes.get(causes.size() - 1);
+        Throwable root = causes.getLast();
         for (Throwable cause : causes) {
             Matcher alert = ALERT.matcher(String.valueOf(cause.getMessage()));
             if (alert.find()) {

@@ -93,7 +93,7 @@ public final class GroveCli implements ClientSource {
         if (!arguments.isEmpty()) {
             for (Object command : commands(more)) {
                 Command about = typeOf(command).getAnnotation(Command.class);
-                if (about.name().equals(arguments.get(0)) && !COMMANDS.needsAllCommands(command)) {
+                if (about.name().equals(arguments.getFirst()) && !COMMANDS.needsAllCommands(command)) {
                     GroveCli root = new GroveCli(Runtime.getRuntime()::addShutdownHook, directories, System.getenv());
                     return configured(new CommandLine(
                                     CommandSpec.wrapWithoutInspection(root).name("grove"))
@@ -189,7 +189,7 @@ public final class GroveCli implements ClientSource {
      */
     public static int execute(ParseResult parsed) {
         List<CommandLine> commands = parsed.asCommandLineList();
-        CommandLine last = commands.get(commands.size() - 1);
+        CommandLine last = commands.getLast();
         if (last.isVersionHelpRequested() && last.getParent() != null) {
             if (parsed.originalArgs().size() > commands.size()
                     || parsed.commandSpec().version().length == 0) {

@@ -21,7 +21,7 @@ public final class TextTable {
 
     /** The lines of the table. */
     public List<String> lines() {
-        int[] widths = new int[rows.get(0).size()];
+        int[] widths = new int[rows.getFirst().size()];
         for (List<String> row : rows) {
             for (int i = 0; i < widths.length; i++) {
                 widths[i] = Math.max(widths[i], row.get(i).length());

@@ -65,7 +65,7 @@ final class UsageErrors {
 
     private static String message(ParameterException failure) {
         if (failure instanceof UnmatchedArgumentException unmatched) {
-            String given = unmatched.getUnmatched().get(0);
+            String given = unmatched.getUnmatched().getFirst();
             if (unmatched.isUnknownOption()) {
                 String option = given.split("=", 2)[0]; // Omits the option's value, which may be a password.
                 return "unknown option '" + option + "'" + suggestion(unmatched, option, 3);

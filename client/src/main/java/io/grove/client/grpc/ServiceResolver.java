@@ -69,7 +69,7 @@ final class ServiceResolver extends NameResolver {
         String whyEmpty = found.isEmpty()
                 ? "no instance of " + service + " is running"
                 : "no host name of " + service + " can be resolved, such as "
-                        + found.get(0).getHostString();
+                        + found.getFirst().getHostString();
         return ResolutionResult.newBuilder()
                 .setAddressesOrError(
                         addresses.isEmpty()

@@ -98,7 +98,7 @@ public final class TestEnsemble implements AutoCloseable {
         if (!hasMajority()) {
             throw new IllegalStateException("no member leads, because no majority runs: call resume() first");
         }
-        EmbeddedServer observer = running().get(0);
+        EmbeddedServer observer = running().getFirst();
         while (true) { // Repeats only if an election begins between awaitService() and leader() below.
             observer.awaitService();
             String leader = observer.leader();

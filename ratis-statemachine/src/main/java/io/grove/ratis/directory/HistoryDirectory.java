@@ -185,7 +185,7 @@ public final class HistoryDirectory {
                     && at > 0
                     && at + 1 < listing.bases().size()
                     && isNeedless(
-                            left.get(left.size() - 1), base, listing.bases().get(at + 1), listing)) {
+                            left.getLast(), base, listing.bases().get(at + 1), listing)) {
                 Files.deleteIfExists(file);
             } else {
                 left.add(base);

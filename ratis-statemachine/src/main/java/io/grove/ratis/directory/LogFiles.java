@@ -113,7 +113,7 @@ public final class LogFiles {
         List<LogFile> intact = new ArrayList<>();
         for (LogFile file : files) {
             if (!intact.isEmpty()) {
-                LogFile before = intact.get(intact.size() - 1);
+                LogFile before = intact.getLast();
                 long expected = before.last().orElse(Long.MAX_VALUE - 1) + 1;
                 if (file.first() > expected && expected <= snapshotIndex + 1) {
                     intact.clear();

@@ -286,7 +286,7 @@ public final class SnapshotFiles {
         Path snapshots = groupDirectory.resolve("sm");
         List<Path> movedAway = entries(groupDirectory, "sm.tmp");
         if (!movedAway.isEmpty() && !Files.exists(snapshots)) {
-            Path last = movedAway.get(movedAway.size() - 1);
+            Path last = movedAway.getLast();
             LOG.warn("event=snapshots_restored folder={}: the leader's snapshot was not fully installed", last);
             DurableFiles.rename(last, snapshots);
         }

@@ -208,11 +208,11 @@ final class SocketTransport implements RaftServerRpc, MemberStreams {
      */
     private Link dial(RaftPeerId peer) throws IOException {
         List<PeerAddress> ways = addresses.of(peer);
-        PeerAddress own = ways.get(ways.size() - 1);
+        PeerAddress own = ways.getLast();
         boolean isByHost = ways.size() == 1 || routesFailed.contains(peer);
         for (int left = ways.size(); ; left--) {
             try {
-                return dial(peer, own.host(), isByHost ? own : ways.get(0));
+                return dial(peer, own.host(), isByHost ? own : ways.getFirst());
             } catch (IOException e) {
                 if (isByHost) {
                     routesFailed.remove(peer);

@@ -157,7 +157,7 @@ public final class ChildProcess {
                     .toList();
             return lines.isEmpty()
                     ? "exit code " + process.exitValue()
-                    : lines.get(lines.size() - 1).replaceFirst("^grove: ", "");
+                    : lines.getLast().replaceFirst("^grove: ", "");
         } catch (IOException e) {
             return "exit code " + process.exitValue();
         }

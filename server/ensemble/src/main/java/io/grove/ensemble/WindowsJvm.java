@@ -26,7 +26,7 @@ final class WindowsJvm {
         List<String> line = new ArrayList<>();
         line.add(Path.of(System.getProperty("java.home"), "bin", "java.exe").toString());
         line.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-        if (arguments.get(0).equals("server")) {
+        if (arguments.getFirst().equals("server")) {
             line.addAll(memberFlags(script));
         }
         line.addAll(List.of("-cp", System.getProperty("java.class.path"), MAIN_CLASS));

@@ -115,7 +115,7 @@ public final class MoveCommand extends BaseCommand {
             ZooCfg config = ZooCfg.read(file);
             VoterSurvey survey = VoterSurvey.take(config);
             if (survey.voters().isSingle() && config.get("dataDir").isEmpty() && others.size() == 1) {
-                config = config.withDataDir(others.get(0));
+                config = config.withDataDir(others.getFirst());
             } else {
                 requireUsage(survey.voters());
             }
@@ -234,7 +234,7 @@ public final class MoveCommand extends BaseCommand {
             data = directories.rest(voters, -1, 0, this::printRemark);
             isPartial = directories.directories().size() < voters.servers().size();
         }
-        if (!isDigestIgnored && data.get(0) instanceof Source.Tree whole) {
+        if (!isDigestIgnored && data.getFirst() instanceof Source.Tree whole) {
             whole.tree().digest().requireNoDoubt();
         }
         FinishedMove.compare(connection.configWithoutSession(), zxid, data, isPartial);
@@ -261,7 +261,7 @@ public final class MoveCommand extends BaseCommand {
             directories.add(own);
         }
         voters.requireAddresses(
-                directories.isEmpty() ? -1 : directories.get(0).number().orElse(-1));
+                directories.isEmpty() ? -1 : directories.getFirst().number().orElse(-1));
         for (Path other : others) {
             directories.add(ServerDirectory.of(other));
         }

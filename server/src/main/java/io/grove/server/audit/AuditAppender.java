@@ -113,7 +113,7 @@ final class AuditAppender implements AutoCloseable {
         if (all.isEmpty()) {
             return null;
         }
-        AuditFile newest = all.get(0);
+        AuditFile newest = all.getFirst();
         lastBegin = Math.max(lastBegin, newest.begin());
         return endsWithLine(newest) ? opened(newest.path(), newest.begin()) : null;
     }

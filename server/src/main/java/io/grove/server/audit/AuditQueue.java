@@ -76,7 +76,7 @@ final class AuditQueue {
         // of the queue.
         boolean isOfTenant = !record.tenants().isEmpty() && record.outcome().equals(AuditRecord.OK);
         return Owner.of(record.client().caller(), Owner.ANY_CONNECTION)
-                .in(isOfTenant ? record.tenants().get(0) : "");
+                .in(isOfTenant ? record.tenants().getFirst() : "");
     }
 
     /** Counts a record that was dropped before it reached the queue. */

@@ -59,7 +59,7 @@ final class AuditThinning {
             }
         }
         // Searches and the age limit treat the file's modification time as the time of its newest record.
-        long lastMs = sources.get(sources.size() - 1).lastMs();
+        long lastMs = sources.getLast().lastMs();
         Files.setLastModifiedTime(temporary, FileTime.fromMillis(lastMs));
         Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
         return dropped;

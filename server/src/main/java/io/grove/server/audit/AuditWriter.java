@@ -72,7 +72,7 @@ final class AuditWriter {
                 List<AuditRecord> batch = queue.oldest(BATCH, BATCH_CHARS);
                 append(batch);
                 queue.remove(batch.size());
-                newest = batch.get(batch.size() - 1);
+                newest = batch.getLast();
                 storeProgress();
             }
             storeProgress();

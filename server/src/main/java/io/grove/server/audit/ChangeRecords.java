@@ -161,7 +161,7 @@ public record ChangeRecords(String member) {
     private List<AuditRecord> ofChanges(Applied applied, Client client) {
         List<Change> changes = applied.changes();
         if (changes.size() == 1) {
-            Change only = changes.get(0);
+            Change only = changes.getFirst();
             return List.of(
                     record(applied, client, operation(only), List.of(only.path().value()), ""));
         }

@@ -78,7 +78,7 @@ final class UndeletePage implements Page {
             return new JsonObject();
         }
         MachineState begun = states.get(first + 1).state();
-        MachineState oldest = states.get(0).state();
+        MachineState oldest = states.getFirst().state();
         boolean mayBeOlder = before == 0 && begun.timeMs() - oldest.timeMs() <= PAUSE_MS;
         return new Undeletion(states.subList(first, last + 1), access, requestBytesMax, mayBeOlder ? oldest.zxid() : -1)
                 .plan(path, top, begun);

@@ -66,7 +66,7 @@ final class Undeletion {
      */
     Undeletion(List<KeptState> steps, Access access, int requestBytesMax, long unseenZxid) {
         this.steps = steps;
-        this.kept = steps.get(0);
+        this.kept = steps.getFirst();
         this.access = access;
         this.unseenZxid = unseenZxid;
         bytesLeft = Math.min(BYTES_MAX, requestBytesMax);

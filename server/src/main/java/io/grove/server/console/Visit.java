@@ -38,7 +38,7 @@ record Visit(
     String parameter(String name, String otherwise) {
         List<String> values =
                 new QueryStringDecoder(request.target()).parameters().get(name);
-        return values == null || values.isEmpty() ? otherwise : values.get(0);
+        return values == null || values.isEmpty() ? otherwise : values.getFirst();
     }
 
     /** Runs a task on the connection's event loop. */

@@ -98,7 +98,7 @@ final class Http1Rules {
         if (hosts.size() > 1 || (hosts.isEmpty() && version.minorVersion() > 0)) {
             return new HttpRejection(400, "a request must have one Host header, not " + hosts.size());
         }
-        if (!hosts.isEmpty() && !HOST.matcher(hosts.get(0)).matches()) {
+        if (!hosts.isEmpty() && !HOST.matcher(hosts.getFirst()).matches()) {
             return new HttpRejection(400, "the Host header is not a valid host and port");
         }
         String expected = request.headers().get(HttpHeaderNames.EXPECT);

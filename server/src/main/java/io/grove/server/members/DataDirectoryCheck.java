@@ -162,7 +162,7 @@ public final class DataDirectoryCheck {
 
     private boolean accepts(String address) {
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            socket.connect(route.addresses(HostPort.parse(address)).get(0), CONNECT_MS);
+            socket.connect(route.addresses(HostPort.parse(address)).getFirst(), CONNECT_MS);
             return true;
         } catch (IOException e) {
             return false;

@@ -318,7 +318,7 @@ final class StreamWatches {
 
     private void replay(List<WatchEvent> missed) {
         if (!missed.isEmpty()) {
-            long zxid = missed.get(missed.size() - 1).zxid();
+            long zxid = missed.getLast().zxid();
             connection.outbox().offer(new OutboundFrame.Events(zxid, true, missed));
         }
     }

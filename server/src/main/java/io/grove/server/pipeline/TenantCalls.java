@@ -91,7 +91,7 @@ final class TenantCalls {
         MachineState current = state.current();
         Access access = current.accessOf(caller);
         List<Tenant> owned = access.isAdministrator(current.tree()) ? List.of() : access.ownedTenants();
-        String role = edits.isEmpty() ? "" : edits.get(0).role();
+        String role = edits.isEmpty() ? "" : edits.getFirst().role();
         return owned.stream()
                 .filter(tenant -> role.startsWith(tenant.rolePrefix()))
                 .findFirst()

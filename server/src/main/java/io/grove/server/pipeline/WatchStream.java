@@ -76,7 +76,7 @@ public final class WatchStream implements WatchSink {
         isRegistered = !replay.hasMore();
         List<WatchEvent> missed = replay.events();
         if (!missed.isEmpty()) {
-            long lastZxid = missed.get(missed.size() - 1).zxid();
+            long lastZxid = missed.getLast().zxid();
             if (replay.hasMore()) {
                 budget.stoppedAt(lastZxid, watch);
                 nextPageAfter = OptionalLong.of(lastZxid);

@@ -69,7 +69,7 @@ final class EphemeralsReader {
                 continue;
             }
             if (!budget.take(0, ReplyWeight.ENTRY_BYTES + ReplyWeight.of(path.value()))) {
-                ZnodePath last = paths.get(paths.size() - 1);
+                ZnodePath last = paths.getLast();
                 return new Reply.Ephemerals(
                         paths,
                         PageToken.after(reading.state(), query, last.value()).text());

@@ -54,7 +54,7 @@ final class PrincipalNames {
     }
 
     private static Rule ofRealm(String realm) {
-        return parts -> parts.get(0).equals(realm) ? parts.get(1) : null;
+        return parts -> parts.getFirst().equals(realm) ? parts.get(1) : null;
     }
 
     private static Rule rule(Matcher text) {

@@ -29,11 +29,11 @@ public interface CertificateCheck {
                 .objection(material, now)
                 .or(() -> ofPurpose(material, "clientAuth", "1.3.6.1.5.5.7.3.2", "a member needs to connect to others"))
                 .or(() -> ofAuthority(material))
-                .or(() -> MemberCertificate.objection(material.chain().get(0), List.of(host)));
+                .or(() -> MemberCertificate.objection(material.chain().getFirst(), List.of(host)));
     }
 
     private static Optional<String> ofTime(TlsMaterial material, Instant now) {
-        X509Certificate own = material.chain().get(0);
+        X509Certificate own = material.chain().getFirst();
         Instant from = own.getNotBefore().toInstant();
         Instant until = own.getNotAfter().toInstant();
         if (now.isBefore(from)) {
@@ -44,7 +44,7 @@ public interface CertificateCheck {
 
     private static Optional<String> ofPurpose(TlsMaterial material, String name, String identifier, String need) {
         try {
-            List<String> allowed = material.chain().get(0).getExtendedKeyUsage();
+            List<String> allowed = material.chain().getFirst().getExtendedKeyUsage();
             String any = "2.5.29.37.0";
             return allowed == null || allowed.contains(identifier) || allowed.contains(any)
                     ? Optional.empty()
@@ -55,7 +55,7 @@ public interface CertificateCheck {
     }
 
     private static Optional<String> ofKeyUsage(TlsMaterial material) {
-        boolean[] allowed = material.chain().get(0).getKeyUsage();
+        boolean[] allowed = material.chain().getFirst().getKeyUsage();
         return allowed == null || allowed[0]
                 ? Optional.empty()
                 : about(material, "has a key usage without digitalSignature, which TLS needs");
@@ -74,6 +74,6 @@ public interface CertificateCheck {
 
     private static Optional<String> about(TlsMaterial material, String problem) {
         return Optional.of("its certificate "
-                + material.chain().get(0).getSubjectX500Principal().getName() + " " + problem);
+                + material.chain().getFirst().getSubjectX500Principal().getName() + " " + problem);
     }
 }

@@ -167,7 +167,7 @@ public final class CertificateMonitor implements AutoCloseable {
                     LOG.info(
                             "event=certificates_renewed now={} valid_until={}",
                             read,
-                            read.chain().get(0).getNotAfter().toInstant());
+                            read.chain().getFirst().getNotAfter().toInstant());
                 }
                 problem = "";
             } catch (TlsFilesException e) {

@@ -56,9 +56,9 @@ final class MemberCertificate {
         try {
             return Stream.ofNullable(certificate.getSubjectAlternativeNames())
                     .flatMap(Collection::stream)
-                    .filter(name -> name.get(0).equals(DNS_NAME) || name.get(0).equals(IP_ADDRESS))
+                    .filter(name -> name.getFirst().equals(DNS_NAME) || name.getFirst().equals(IP_ADDRESS))
                     .map(name ->
-                            new Name(String.valueOf(name.get(1)), name.get(0).equals(IP_ADDRESS)))
+                            new Name(String.valueOf(name.get(1)), name.getFirst().equals(IP_ADDRESS)))
                     .toList();
         } catch (CertificateParsingException e) {
             return List.of();

@@ -19,13 +19,13 @@ public record TlsMaterial(List<X509Certificate> chain, PrivateKey key, List<X509
 
     /** Whether other members accept the certificate from this host. */
     public boolean isFor(String host) {
-        return MemberCertificate.objection(chain.get(0), List.of(host)).isEmpty();
+        return MemberCertificate.objection(chain.getFirst(), List.of(host)).isEmpty();
     }
 
     /** Describes the material without the private key. */
     @Override
     public String toString() {
-        return "TlsMaterial[subject=" + chain.get(0).getSubjectX500Principal().getName() + ", trusted=" + trusted.size()
+        return "TlsMaterial[subject=" + chain.getFirst().getSubjectX500Principal().getName() + ", trusted=" + trusted.size()
                 + "]";
     }
 }

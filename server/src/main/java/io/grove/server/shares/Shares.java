@@ -74,8 +74,8 @@ public final class Shares<T> {
                 .filter(held -> !held.getKey().equals(newcomer) && isIdle.test(held.getKey()))
                 .toList();
         List<Map.Entry<T, Owner>> equals = ofLargest(idle.isEmpty() ? large : idle, 0);
-        boolean isRejected = equals.get(equals.size() - 1).getKey().equals(newcomer) && isIdle.test(newcomer);
-        return isRejected ? newcomer : equals.get(0).getKey();
+        boolean isRejected = equals.getLast().getKey().equals(newcomer) && isIdle.test(newcomer);
+        return isRejected ? newcomer : equals.getFirst().getKey();
     }
 
     /** Narrows items to those of the largest holders, level by level, while these hold more than a given number. */

@@ -72,7 +72,7 @@ public record Bill(List<Charge> charges, Kind kind, boolean needsTrial) {
 
     /** The name of the first tenant; empty if there is none. */
     public String tenant() {
-        Tenant first = charges.isEmpty() ? NO_TENANT : charges.get(0).tenant();
+        Tenant first = charges.isEmpty() ? NO_TENANT : charges.getFirst().tenant();
         return first.equals(NO_TENANT) ? "" : first.name();
     }
 }

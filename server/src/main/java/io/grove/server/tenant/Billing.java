@@ -101,7 +101,7 @@ public final class Billing {
         long requests = recorded == null ? 0 : bytesRead(recorded.result()) / BYTES_PER_REQUEST;
         return requests == 0
                 ? first.waived()
-                : new Bill(List.of(new Bill.Charge(first.charges().get(0).tenant(), requests)), Bill.Kind.READ);
+                : new Bill(List.of(new Bill.Charge(first.charges().getFirst().tenant(), requests)), Bill.Kind.READ);
     }
 
     private static long bytesRead(Result result) {

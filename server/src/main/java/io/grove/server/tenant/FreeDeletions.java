@@ -28,7 +28,7 @@ final class FreeDeletions {
 
     /** Whether permitted operations only delete and check, and would succeed, judged by their znodes in this tree. */
     static boolean succeed(ZnodeTree tree, List<? extends Command> operations) {
-        if (operations.size() == 1 && operations.get(0) instanceof Command.SetData) {
+        if (operations.size() == 1 && operations.getFirst() instanceof Command.SetData) {
             return false; // Shortcut: the most frequent write is no deletion.
         }
         Set<ZnodePath> deleted = new HashSet<>();

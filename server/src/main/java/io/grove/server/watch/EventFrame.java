@@ -73,7 +73,7 @@ final class EventFrame {
         }
         int bytes = fired.withData() ? znode.dataLength() : 0;
         if (bytes > nodeBytesLeft) {
-            lacksDataOfLaterWrite |= !events.isEmpty() && events.get(0).zxid() < zxid;
+            lacksDataOfLaterWrite |= !events.isEmpty() && events.getFirst().zxid() < zxid;
             return null;
         }
         nodeBytesLeft -= bytes;

@@ -34,7 +34,7 @@ record FiredWatches(List<Watch> watches, List<Long> ids, boolean withStat, boole
     /** Merges the fired watches of several paths by sink, in path order. */
     static Map<WatchSink, FiredWatches> joined(List<Map<WatchSink, FiredWatches>> ofPaths) {
         if (ofPaths.size() <= 1) {
-            return ofPaths.isEmpty() ? Map.of() : ofPaths.get(0);
+            return ofPaths.isEmpty() ? Map.of() : ofPaths.getFirst();
         }
         Map<WatchSink, List<Watch>> bySink = new LinkedHashMap<>();
         for (Map<WatchSink, FiredWatches> ofPath : ofPaths) {

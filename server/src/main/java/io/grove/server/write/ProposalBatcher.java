@@ -187,7 +187,7 @@ public final class ProposalBatcher {
             if (queue.isEmpty()
                     && commandsMax > 1
                     && commands.size() == 1
-                    && requeues.isRequeue(commands.get(0).command(), tree, commandsInFlight)) {
+                    && requeues.isRequeue(commands.getFirst().command(), tree, commandsInFlight)) {
                 beginRequeueWait();
             }
             for (CommandEnvelope command : commands) {

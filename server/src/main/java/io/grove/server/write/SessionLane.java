@@ -416,7 +416,7 @@ public final class SessionLane {
             sending.forEach(step -> step.isSent = true);
             unsentWrites -= sending.size();
             lastSentNumber = Math.max(
-                    lastSentNumber, sending.get(sending.size() - 1).envelope.writeNumber());
+                    lastSentNumber, sending.getLast().envelope.writeNumber());
         }
     }
 

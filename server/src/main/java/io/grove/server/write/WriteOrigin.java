@@ -41,7 +41,7 @@ public record WriteOrigin(String member, String checksum) {
         if (identities.isEmpty()) {
             return null;
         }
-        Identity last = identities.get(identities.size() - 1);
+        Identity last = identities.getLast();
         if (!last.scheme().equals(Identity.WORLD) || !last.id().startsWith(PREFIX)) {
             return null;
         }

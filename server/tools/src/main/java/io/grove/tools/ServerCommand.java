@@ -28,7 +28,7 @@ final class ServerCommand implements Callable<Integer> {
      */
     static boolean isPlain(List<String> arguments) {
         return !arguments.isEmpty()
-                && arguments.get(0).equals("server")
+                && arguments.getFirst().equals("server")
                 && arguments.stream().skip(1).allMatch(flag -> flag.startsWith("--") && flag.contains("="));
     }
 

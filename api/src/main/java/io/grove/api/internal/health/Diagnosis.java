@@ -267,7 +267,7 @@ public final class Diagnosis {
         GetStatusResponse usual = Collections.max(
                         groups(members.stream(), GetStatusResponse::getDigest).values(),
                         Comparator.comparingInt(List::size))
-                .get(0);
+                .getFirst();
         return members.stream()
                 .filter(status -> !status.getDigest().equals(usual.getDigest()))
                 .flatMap(status -> memberProblem(
@@ -288,7 +288,7 @@ public final class Diagnosis {
         return byCause.entrySet().stream().flatMap(same -> {
             List<String> names = same.getValue().stream().map(Absent::name).toList();
             String sentence = with(names, "does not answer", "do not answer") + same.getKey();
-            Absent first = same.getValue().get(0);
+            Absent first = same.getValue().getFirst();
             return memberProblem("GroveMemberDown", sentence, first.next(checks.isReachedByOthers(first)));
         });
     }

@@ -37,6 +37,6 @@ public record Identity(List<X509Certificate> chain, PrivateKey key) {
     /** Omits the private key. */
     @Override
     public String toString() {
-        return chain.get(0).getSubjectX500Principal().getName();
+        return chain.getFirst().getSubjectX500Principal().getName();
     }
 }

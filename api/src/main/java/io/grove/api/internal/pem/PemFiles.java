@@ -47,7 +47,7 @@ public final class PemFiles {
         List<Store.Entry> fit = entries.size() == 1
                 ? entries
                 : entries.stream()
-                        .filter(entry -> isInUse(entry.identity().chain().get(0)))
+                        .filter(entry -> isInUse(entry.identity().chain().getFirst()))
                         .toList();
         if (fit.size() != 1) {
             throw new PemException(
@@ -57,7 +57,7 @@ public final class PemFiles {
                             + " the certificate and the store as the key",
                     null);
         }
-        return fit.get(0).identity();
+        return fit.getFirst().identity();
     }
 
     private static boolean isInUse(X509Certificate certificate) {

@@ -20,7 +20,7 @@ public final class TrustedCas {
     public static List<X509Certificate> needed(List<X509Certificate> trusted, List<X509Certificate> chain) {
         // A CA that was renewed with its old key is in the file twice, and either certificate verifies the chain.
         Optional<X509Certificate> signer = trusted.stream()
-                .filter(authority -> !chain.isEmpty() && hasSigned(authority, chain.get(chain.size() - 1)))
+                .filter(authority -> !chain.isEmpty() && hasSigned(authority, chain.getLast()))
                 .max(BY_END);
         return Stream.concat(trusted.stream().max(BY_END).stream(), signer.stream())
                 .distinct()

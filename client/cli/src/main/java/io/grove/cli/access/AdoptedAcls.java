@@ -60,7 +60,7 @@ record AdoptedAcls(Tenant tenant, Collection<Identity> owners, AclSample sample)
         }
         if (!sample.unreadable().isEmpty()) {
             output.remark("did not check all ACLs, because you cannot read "
-                    + sample.unreadable().get(0));
+                    + sample.unreadable().getFirst());
         }
     }
 

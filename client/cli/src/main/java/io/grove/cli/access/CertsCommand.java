@@ -221,7 +221,7 @@ public final class CertsCommand {
             }
             List<String> where = hosts == null ? List.of(name) : hosts;
             CertificateFolder directory = directory();
-            EnsembleSetup setup = isClient ? null : EnsembleSetup.join(directory, name, where.get(0));
+            EnsembleSetup setup = isClient ? null : EnsembleSetup.join(directory, name, where.getFirst());
             directory.add(name, isClient ? Holder.client(name) : Holder.member(name, where), days());
             print(List.of(name), directory);
             if (setup != null) {

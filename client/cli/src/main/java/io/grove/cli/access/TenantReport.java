@@ -22,14 +22,14 @@ record TenantReport(List<TenantUsage> usages) {
             TenantLimit.BYTES, TenantLimit.ZNODES, TenantLimit.SESSIONS, TenantLimit.WATCHES, TenantLimit.REQUESTS);
 
     Tenant tenant() {
-        return usages.get(0).tenant();
+        return usages.getFirst().tenant();
     }
 
     private long use(TenantLimit limit) {
         return switch (limit) {
-            case BYTES -> usages.get(0).bytes();
-            case ZNODES -> usages.get(0).znodes();
-            case SESSIONS -> usages.get(0).sessions();
+            case BYTES -> usages.getFirst().bytes();
+            case ZNODES -> usages.getFirst().znodes();
+            case SESSIONS -> usages.getFirst().sessions();
             case WATCHES -> atMembers(AtMember::watches).max().orElse(0);
             case REQUESTS, BURST -> atMembers(AtMember::requestsPerSecond).max().orElse(0);
         };

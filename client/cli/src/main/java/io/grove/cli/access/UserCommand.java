@@ -146,7 +146,7 @@ public final class UserCommand {
                                 + " has no older secret; add a new one with 'grove user rotate', or give ID to remove"
                                 + " the only one");
             }
-            return secrets.get(0).id();
+            return secrets.getFirst().id();
         }
     }
 

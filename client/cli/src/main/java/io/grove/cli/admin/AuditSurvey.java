@@ -82,7 +82,7 @@ final class AuditSurvey implements AutoCloseable {
         List<GroveException> failures =
                 members.stream().flatMap(member -> member.failure().stream()).toList();
         if (failures.size() == members.size()) {
-            throw failures.get(0).rethrown();
+            throw failures.getFirst().rethrown();
         }
     }
 

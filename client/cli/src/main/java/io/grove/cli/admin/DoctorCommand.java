@@ -124,7 +124,7 @@ public final class DoctorCommand extends SurveyCommand {
                 print(finding);
             }
         }
-        if (!findings.isEmpty() && findings.get(0).severity() == Severity.OUTAGE) {
+        if (!findings.isEmpty() && findings.getFirst().severity() == Severity.OUTAGE) {
             return GroveCli.NO_CONNECTION;
         }
         boolean isShown = isProduction || output().format() == OutputFormat.TEXT;

@@ -69,7 +69,7 @@ public final class EachMember implements AutoCloseable {
             }
         });
         if (responses.isEmpty()) {
-            throw failures.get(0).rethrown();
+            throw failures.getFirst().rethrown();
         }
         return responses;
     }

@@ -144,7 +144,7 @@ public final class CertificateFolder {
 
     /** Reissues a member's certificate for other hosts; an empty list keeps the hosts. */
     public void renew(String name, List<String> hosts, int days) throws CertsException {
-        X509Certificate old = Pem.certificates(certificate(name)).get(0);
+        X509Certificate old = Pem.certificates(certificate(name)).getFirst();
         CertifiedKey authority = authority();
         if (Pem.certificates(certificate(AUTHORITY)).stream().noneMatch(any -> isFrom(any, old))) {
             throw new CertsException(
@@ -185,7 +185,7 @@ public final class CertificateFolder {
         CertifiedKey present = authority();
         for (String name : names()) {
             if (!isFrom(
-                    present.certificate(), Pem.certificates(certificate(name)).get(0))) {
+                    present.certificate(), Pem.certificates(certificate(name)).getFirst())) {
                 throw new CertsException(
                         Reason.TOO_EARLY,
                         certificate(name) + " is not from the new authority yet: 'grove certs renew --all' comes first,"

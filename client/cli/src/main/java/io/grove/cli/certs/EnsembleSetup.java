@@ -111,7 +111,7 @@ public record EnsembleSetup(String cluster, List<String> members, String setting
 
     /** Writes the new files, and returns instructions for the next steps, which refer to the directory by this name. */
     public String write(CertificateFolder dir, String directory) throws CertsException {
-        List<String> fresh = joins ? List.of(members.get(members.size() - 1)) : members;
+        List<String> fresh = joins ? List.of(members.getLast()) : members;
         for (String member : fresh) {
             String own = settings.contains("@JOIN@") ? settings : settings + "\njoin=@JOIN@\n";
             CertificateFolder.write(settingsFile(dir, member), fill(own, member), CertificateFolder.SECRET);
@@ -120,7 +120,7 @@ public record EnsembleSetup(String cluster, List<String> members, String setting
             CertificateFolder.write(
                     dir.file("policy.yaml"), fill(template("policy.yaml"), ""), CertificateFolder.PUBLIC);
         }
-        return fill(template(joins ? "join.txt" : "start.txt"), fresh.get(0)).replace("@DIRECTORY@", directory);
+        return fill(template(joins ? "join.txt" : "start.txt"), fresh.getFirst()).replace("@DIRECTORY@", directory);
     }
 
     private String fill(String template, String member) {

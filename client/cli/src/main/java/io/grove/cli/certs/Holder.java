@@ -69,7 +69,7 @@ public record Holder(X500Principal subject, List<Host> hosts) {
             boolean isClient = uses != null && !uses.contains(USE_AS_SERVER);
             Collection<List<?>> names = certificate.getSubjectAlternativeNames();
             for (List<?> name : names == null ? List.<List<?>>of() : names) {
-                if (isClient || !HOST_KINDS.contains(name.get(0))) {
+                if (isClient || !HOST_KINDS.contains(name.getFirst())) {
                     throw new CertsException(
                             Reason.UNUSABLE,
                             "the certificate of " + subject.getName() + " has names that only the tool that made it"

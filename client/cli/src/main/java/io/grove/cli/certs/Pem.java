@@ -79,7 +79,7 @@ final class Pem {
         try {
             Identity found = PemFiles.findKey(file, certificates, NONE)
                     .orElseThrow(() -> new CertsException(Reason.UNUSABLE, file + OTHER_KEY));
-            return new CertifiedKey(found.chain().get(0), found.key());
+            return new CertifiedKey(found.chain().getFirst(), found.key());
         } catch (PemException e) {
             throw rejection(e);
         }

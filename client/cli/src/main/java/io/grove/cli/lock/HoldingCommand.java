@@ -95,7 +95,7 @@ abstract class HoldingCommand extends ConnectedCommand {
         if (!path.startsWith("/")) {
             throw wrongUsage("the path '" + path + "' does not start with '/'");
         }
-        if (words.get(0).isEmpty()) {
+        if (words.getFirst().isEmpty()) {
             throw wrongUsage("COMMAND is empty, but needs a value; is a shell variable unset?");
         }
         connection().requireReachable();
@@ -238,7 +238,7 @@ abstract class HoldingCommand extends ConnectedCommand {
         Map<String, String> variables =
                 Map.of(pathVariable(), path, "GROVE_FENCING_TOKEN", Long.toString(holding.fencingToken()));
         try {
-            Program.require(words.get(0));
+            Program.require(words.getFirst());
             if (!admits(client)) {
                 return OptionalInt.of(TAKEN);
             }

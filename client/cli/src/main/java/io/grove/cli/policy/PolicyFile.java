@@ -80,14 +80,14 @@ public record PolicyFile(
      * error.
      */
     public static PolicyFile of(List<Node> documents) {
-        Node last = documents.get(documents.size() - 1);
+        Node last = documents.getLast();
         if (documents.size() > 1
                 || !(last instanceof Mapping top)
                 || top.fields().size() > 1) {
             throw last.wrong("a file with '" + ACCESS
                     + "' can contain nothing else, because the policy and znodes cannot be changed atomically");
         }
-        return new Reader().file(top.fields().get(0).value());
+        return new Reader().file(top.fields().getFirst().value());
     }
 
     /** Reads one file. */

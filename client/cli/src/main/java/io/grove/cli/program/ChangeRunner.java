@@ -251,7 +251,7 @@ public final class ChangeRunner implements WatchListener {
             if (code == 0 || done.isDone()) {
                 return !done.isDone();
             }
-            String ending = words.get(0) + " exited with code " + code + " at " + type + " of " + path;
+            String ending = words.getFirst() + " exited with code " + code + " at " + type + " of " + path;
             if (attempt <= times.retries()) {
                 long pauseMs = times.pauseAfter(attempt).toMillis();
                 remarks.accept(ending + "; retry " + attempt + " of " + times.retries() + " in " + pauseMs + " ms");

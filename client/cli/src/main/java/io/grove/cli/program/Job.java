@@ -65,7 +65,7 @@ public final class Job implements AutoCloseable {
     static Job start(
             List<String> words, Map<String, String> variables, byte @Nullable [] input, Consumer<String> outlived)
             throws CannotStartException {
-        Parent.current().require(words.get(0));
+        Parent.current().require(words.getFirst());
         Mark mark = Mark.random();
         Keeper keeper;
         try {

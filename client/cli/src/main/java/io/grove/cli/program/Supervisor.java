@@ -160,7 +160,7 @@ public final class Supervisor implements Parent {
                 pid -> child = pid == 0 ? null : new Child(ProcessHandle.of(pid), new CompletableFuture<>()));
         Child started = child;
         if (started == null) {
-            throw CannotStartException.notExecutable(words.get(0));
+            throw CannotStartException.notExecutable(words.getFirst());
         }
         return started;
     }

@@ -45,7 +45,7 @@ final class VmParent implements Parent {
         try {
             process = builder.start();
         } catch (IOException e) {
-            throw CannotStartException.notExecutable(words.get(0));
+            throw CannotStartException.notExecutable(words.getFirst());
         }
         if (input != null) {
             Thread writer = new Thread(() -> write(input, process), "grove-input");

@@ -48,7 +48,7 @@ final class Wrappers {
 
     private static List<String> joined(List<String> wrapper, List<String> words) {
         // Uses the tool's full path, because the PATH of the user's environment may lack it.
-        String name = wrapper.get(0);
+        String name = wrapper.getFirst();
         String file = Executables.find(name).map(Path::toString).orElse(name);
         return Stream.of(List.of(file), wrapper.subList(1, wrapper.size()), List.of("--"), words)
                 .flatMap(List::stream)

@@ -33,7 +33,7 @@ final class CompleteCommand extends BaseCommand {
     public Integer call() {
         PrintWriter out = spec().commandLine().getOut();
         if (shell == Shell.BASH && words.size() == 2) {
-            BashLine line = BashLine.of(words.get(0));
+            BashLine line = BashLine.of(words.getFirst());
             for (Candidate candidate : candidates(line.words())) {
                 String end = candidate.isFinished() && line.quote() == ' ' ? " " : "";
                 out.println(line.completed(candidate.text(), words.get(1)) + end);

@@ -56,7 +56,7 @@ public final class Completion {
         for (String word : words.subList(0, words.size() - 1)) {
             follow(word);
         }
-        String last = words.get(words.size() - 1);
+        String last = words.getLast();
         int equals = last.indexOf('=');
         if (isProgram) {
             return List.of();

@@ -90,7 +90,7 @@ public final class Commits {
         for (Operation operation : rest) {
             bytes += size(operation);
             boolean isFull = part.size() >= OPERATIONS_MAX || bytes > BYTES_MAX;
-            if (!part.isEmpty() && isFull && !isFirstChildOfContainer(part.get(part.size() - 1), operation)) {
+            if (!part.isEmpty() && isFull && !isFirstChildOfContainer(part.getLast(), operation)) {
                 break;
             }
             part.add(operation);

@@ -55,16 +55,16 @@ public record Exposure(Root root, String source, String top, List<AccessPolicy> 
 
     private Set<Identity> newReaders(Recovery recovery, String path, List<Change> changes, List<Grants> grants) {
         Acl old = Objects.requireNonNull(recovery.then().znodes().get(path)).acl();
-        Set<Identity> granted = grants.get(grants.size() - 1).readers(root.whole(path));
+        Set<Identity> granted = grants.getLast().readers(root.whole(path));
         Set<Identity> found = new HashSet<>();
-        boolean writesData = changes.get(0).kind() != Kind.ACL;
+        boolean writesData = changes.getFirst().kind() != Kind.ACL;
         if (writesData) {
             boolean isAncestor = !(path + "/").startsWith(Subtree.join(top, "/"));
             String origin = root.whole(isAncestor ? path : Subtree.join(source, Subtree.end(top, path)));
             grants.forEach(policy -> found.addAll(beyond(policy.readers(origin), granted, readers(old))));
             found.addAll(beyond(readers(recovery.laterAcls().getOrDefault(path, old)), granted, readers(old)));
         }
-        Acl replaced = changes.get(changes.size() - 1).aclBefore();
+        Acl replaced = changes.getLast().aclBefore();
         if (replaced != null) {
             // Also checks the intermediate state. The ACL is set before or after the commit, so in between, the old
             // data has the new ACL or vice versa.

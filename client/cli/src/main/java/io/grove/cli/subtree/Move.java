@@ -70,7 +70,7 @@ public record Move(int moved, long zxid, List<String> losses) {
                     Reason.NO_AUTH,
                     "without ADMIN, other users' password hashes are hidden, and a move would remove their access to "
                             + Losses.first(hidden) + "; nothing was changed. 'grove cp' makes a copy without them",
-                    Facts.ofPath(hidden.get(0)));
+                    Facts.ofPath(hidden.getFirst()));
         }
     }
 

@@ -74,7 +74,7 @@ public final class Omissions {
     private void add(String what, List<String> paths) {
         if (!paths.isEmpty()) {
             sentences.add(
-                    what + ": " + paths.get(0) + (paths.size() == 1 ? "" : " and " + (paths.size() - 1) + " more"));
+                    what + ": " + paths.getFirst() + (paths.size() == 1 ? "" : " and " + (paths.size() - 1) + " more"));
         }
     }
 }

@@ -44,7 +44,7 @@ final class TreeRemoval {
             boolean isDone = false;
             while (!isDone) {
                 List<String> part = nextPart();
-                isDone = hasDeleted(part) && part.get(part.size() - 1).equals(condition.path());
+                isDone = hasDeleted(part) && part.getLast().equals(condition.path());
             }
             return new TreeDeleted(deleted, zxid);
         } catch (GroveException e) {

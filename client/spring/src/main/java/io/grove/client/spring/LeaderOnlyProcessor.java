@@ -71,7 +71,7 @@ final class LeaderOnlyProcessor extends AbstractBeanFactoryAwareAdvisingPostProc
         try {
             proxy = super.postProcessAfterInitialization(bean, name);
         } catch (AopConfigException e) {
-            throw methods.get(0).unenforceable("Spring cannot create a proxy, for example of a final class");
+            throw methods.getFirst().unenforceable("Spring cannot create a proxy, for example of a final class");
         }
         for (LeaderOnlyMethod method : methods) {
             require(method, method.obstacle(beans));

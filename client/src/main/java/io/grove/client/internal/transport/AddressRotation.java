@@ -22,8 +22,8 @@ final class AddressRotation {
         earlier.retainAll(found);
         List<InetAddress> order =
                 found.stream().sorted(Comparator.comparingInt(earlier::indexOf)).toList();
-        earlier.remove(order.get(0));
-        earlier.add(order.get(0));
+        earlier.remove(order.getFirst());
+        earlier.add(order.getFirst());
         return order;
     }
 }

@@ -32,7 +32,7 @@ record HostsFile(@Nullable Path file) {
                 .lines()
                 .map(line -> List.of(line.replaceFirst("#.*", "").strip().split("\\s+")))
                 .filter(words -> words.stream().skip(1).anyMatch(host::equals))
-                .map(words -> words.get(0))
+                .map(words -> words.getFirst())
                 .filter(address -> address.indexOf('%') < 0 && InetAddresses.isInetAddress(address))
                 .map(InetAddresses::forString)
                 .toList();

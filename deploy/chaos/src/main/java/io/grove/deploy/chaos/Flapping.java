@@ -59,7 +59,7 @@ final class Flapping {
     }
 
     private String pause(List<String> order) throws EnsembleException, InterruptedException {
-        String victim = order.get(0);
+        String victim = order.getFirst();
         members.pause(victim);
         try {
             return victim + " paused for " + rest(PAUSE_MS_MIN, FAULT_MS_MAX) + " ms";

@@ -84,7 +84,7 @@ final class LivenessCheck {
         if (intact.isEmpty()) {
             return Optional.empty();
         }
-        Theme theme = harms.size() == 1 ? harms.get(0).theme() : Theme.MIXED;
+        Theme theme = harms.size() == 1 ? harms.getFirst().theme() : Theme.MIXED;
         // For the fault that drops connections, each member is checked separately; otherwise the leader's own writes
         // would hide the followers' outages.
         List<List<String>> groups =

@@ -124,7 +124,7 @@ final class Nemesis {
     }
 
     private String any() {
-        return shuffled().get(0);
+        return shuffled().getFirst();
     }
 
     private int majority() {
@@ -202,9 +202,9 @@ final class Nemesis {
                                 Network.between(rest.subList(0, 1), rest.subList(1, 2)));
             default ->
                 drop(
-                        "clients from " + ids.get(0),
+                        "clients from " + ids.getFirst(),
                         ids.subList(0, 1),
-                        Network.between(List.of(Network.CLIENTS), List.of(ids.get(0))));
+                        Network.between(List.of(Network.CLIENTS), List.of(ids.getFirst())));
         };
     }
 

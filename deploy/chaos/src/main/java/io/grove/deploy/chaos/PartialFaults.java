@@ -57,7 +57,7 @@ final class PartialFaults {
         if (followers.size() < 2) {
             return new Harm(Theme.LINK, "no two followers to disconnect", List.of(), () -> {});
         }
-        LinkFaults.Revert revert = links().cut(followers.get(0), followers.get(1));
+        LinkFaults.Revert revert = links().cut(followers.getFirst(), followers.get(1));
         String what = "cut the link between the followers " + followers.subList(0, 2);
         return new Harm(Theme.LINK, what, followers.subList(0, 1), revert::run);
     }

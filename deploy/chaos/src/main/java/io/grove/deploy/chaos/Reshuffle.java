@@ -82,7 +82,7 @@ final class Reshuffle {
     private Change choose() {
         List<String> ids = new ArrayList<>(members.ids());
         Collections.shuffle(ids, random);
-        String any = ids.get(0);
+        String any = ids.getFirst();
         String without = listener;
         if (without != null) {
             // While there is a listener, no voter is removed, so that enough voters remain.

@@ -182,7 +182,7 @@ final class Round {
             try {
                 for (Theme theme : chosen) {
                     harms.add(nemesis.inject(theme, recorder, workers));
-                    progressLog.accept(harms.get(harms.size() - 1).what());
+                    progressLog.accept(harms.getLast().what());
                 }
                 observe(harms, liveness, isPartial);
             } finally {

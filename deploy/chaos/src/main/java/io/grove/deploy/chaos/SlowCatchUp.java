@@ -57,7 +57,7 @@ final class SlowCatchUp {
         if (followers.isEmpty()) {
             return new Harm(Theme.CATCH_UP, "no follower to catch up", List.of(), () -> {});
         }
-        String late = followers.get(0);
+        String late = followers.getFirst();
         List<String> down = followers.subList(1, 1 + (ids.size() - 1) / 2);
         boolean isSnapshot = random.nextBoolean();
         int values = isSnapshot ? SNAPSHOT_VALUES : BACKLOG_VALUES;

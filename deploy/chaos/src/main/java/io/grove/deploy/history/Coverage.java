@@ -59,7 +59,7 @@ final class Coverage {
 
     private long reach() {
         intervals.sort(Comparator.comparingLong(interval -> interval[0]));
-        long reached = intervals.isEmpty() ? 0 : intervals.get(0)[1];
+        long reached = intervals.isEmpty() ? 0 : intervals.getFirst()[1];
         for (long[] interval : intervals) {
             if (interval[0] <= reached) {
                 reached = Math.max(reached, interval[1]);

@@ -23,11 +23,11 @@ final class FenceCheck {
         if (call.request().token() == 0 || !call.outcome().isSuccess()) {
             return;
         }
-        String contender = call.request().parts().get(0).path();
+        String contender = call.request().parts().getFirst().path();
         String queue = ReferenceTree.parent(contender);
         List<String> contenders = tree.children(queue);
         NodeView view = tree.view(contender);
-        boolean isFirst = !contenders.isEmpty() && contenders.get(0).equals(ReferenceTree.name(contender));
+        boolean isFirst = !contenders.isEmpty() && contenders.getFirst().equals(ReferenceTree.name(contender));
         if (!isFirst || view == null || view.czxid() != call.request().token()) {
             findings.add(
                     MUTUAL_EXCLUSION,
@@ -42,7 +42,7 @@ final class FenceCheck {
         if (call.request().token() == 0) {
             return;
         }
-        String queue = ReferenceTree.parent(call.request().parts().get(0).path());
+        String queue = ReferenceTree.parent(call.request().parts().getFirst().path());
         Call before = last.put(queue, call);
         if (before != null && before.request().token() > call.request().token()) {
             findings.add(MUTUAL_EXCLUSION, "a write under " + queue + " by a former holder", before, call);

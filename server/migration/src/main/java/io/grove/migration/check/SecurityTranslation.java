@@ -163,7 +163,7 @@ public final class SecurityTranslation {
         Optional<String> location = zoo.take(name + ".location");
         if (location.isEmpty()) {
             advice.decide(name + ".location is missing, and members have no default: set "
-                    + files.get(0).key());
+                    + files.getFirst().key());
             return false;
         }
         for (Setting<?> file : files) {

@@ -79,7 +79,7 @@ public final class ServerList {
      * become an initial member, the first server that does.
      */
     private Server self(String myId, List<ServerLine> lines, List<Server> initialMembers) {
-        Server first = initialMembers.get(0);
+        Server first = initialMembers.getFirst();
         Server self = lines.stream()
                 .map(ServerLine::server)
                 .filter(server -> myId.equals(Long.toString(server.number())))

@@ -85,9 +85,9 @@ public record ZooCfg(Path file, Map<String, String> settings) {
             }
         }
         if (found.size() > 1) {
-            throw new IOException(file + " names the relative path " + name + ", which may be " + found.get(0) + " or "
+            throw new IOException(file + " names the relative path " + name + ", which may be " + found.getFirst() + " or "
                     + found.get(1) + ": run this command in the directory in which ZooKeeper was started");
         }
-        return found.isEmpty() ? path : found.get(0);
+        return found.isEmpty() ? path : found.getFirst();
     }
 }

@@ -158,7 +158,7 @@ public final class DataDirectory {
         if (files.isEmpty() || !inner(logs).endsWith(INNER)) {
             return false;
         }
-        long first = zxid(files.get(0), LOG);
+        long first = zxid(files.getFirst(), LOG);
         // Only the dataDir has the file currentEpoch. In a dataLogDir alone, epoch 1 may continue the data of a
         // standalone server.
         return first == 1

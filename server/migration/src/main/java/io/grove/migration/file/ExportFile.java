@@ -82,12 +82,12 @@ public final class ExportFile {
         } catch (EOFException | ZipException | CharacterCodingException e) {
             int line = export.znodes.isEmpty()
                     ? 1
-                    : export.znodes.get(export.znodes.size() - 1).line();
+                    : export.znodes.getLast().line();
             String what = e instanceof CharacterCodingException ? NotUtf8Exception.PROBLEM : "is truncated or damaged";
             throw new DocumentException(line, "at or after this line, the file " + what);
         }
         MachineState state = export.state();
-        if (export.znodes.get(0).stat().numChildren() == ZnodeLine.UNKNOWN) {
+        if (export.znodes.getFirst().stat().numChildren() == ZnodeLine.UNKNOWN) {
             remarks.accept(
                     "this export has no field num_children: it may lack znodes, and earlier versions wrote no quotas");
         }
@@ -105,7 +105,7 @@ public final class ExportFile {
         if (znodes.isEmpty()) {
             throw new IllegalArgumentException("it is empty");
         }
-        int lastLine = znodes.get(znodes.size() - 1).line();
+        int lastLine = znodes.getLast().line();
         znodes.sort(TREE_ORDER);
         long zxid = 0;
         long timeMs = 0;
@@ -134,7 +134,7 @@ public final class ExportFile {
         try {
             SessionTable sessions = SessionTable.restored(owners.values(), tree);
             check.finish(sessions);
-            return MachineState.restored(tree, sessions, znodes.get(0).quotas(), zxid, timeMs);
+            return MachineState.restored(tree, sessions, znodes.getFirst().quotas(), zxid, timeMs);
         } catch (IllegalStateException e) {
             throw new IllegalArgumentException("its fields contradict each other: " + e.getMessage(), e);
         }
@@ -144,7 +144,7 @@ public final class ExportFile {
         Stat given = znode.stat();
         int found = children.getOrDefault(znode.path(), 0);
         boolean isCounted = given.numChildren() != ZnodeLine.UNKNOWN;
-        if (isCounted != (znodes.get(0).stat().numChildren() != ZnodeLine.UNKNOWN)) {
+        if (isCounted != (znodes.getFirst().stat().numChildren() != ZnodeLine.UNKNOWN)) {
             throw new DocumentException(znode.line(), "either all znodes or none must have the field num_children");
         }
         // A cversion counts creations and deletions, so it is odd exactly if the number of children is.

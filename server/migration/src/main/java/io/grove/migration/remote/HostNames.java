@@ -30,9 +30,9 @@ final class HostNames {
             Collection<List<?>> alternatives = certificate.getSubjectAlternativeNames();
             for (List<?> alternative : alternatives == null ? List.<List<?>>of() : alternatives) {
                 String value = String.valueOf(alternative.get(1));
-                if (DNS.equals(alternative.get(0))) {
+                if (DNS.equals(alternative.getFirst())) {
                     names.add(value);
-                } else if (IP.equals(alternative.get(0)) && value.equals(address.getHostAddress())) {
+                } else if (IP.equals(alternative.getFirst()) && value.equals(address.getHostAddress())) {
                     return true;
                 }
             }

@@ -81,7 +81,7 @@ public record DirectoryProof(SortedMap<Long, ServerDirectory> directories) {
         }
         List<Extent> usable =
                 newest(extents).stream().filter(agreeing::containsValue).toList();
-        Extent best = usable.get(0);
+        Extent best = usable.getFirst();
         if (best.epoch() < epoch || !best.reaches(zxid)) {
             throw new IOException("the directories end at zxid 0x" + Long.toHexString(best.zxid())
                     + ", but ZooKeeper has committed 0x" + Long.toHexString(zxid)
@@ -143,7 +143,7 @@ public record DirectoryProof(SortedMap<Long, ServerDirectory> directories) {
 
     /** The first tree that passes all checks. If none does, a tree whose problem the move will report. */
     private static ForeignTree verifiedTree(List<Extent> newest, Consumer<String> progress) throws IOException {
-        ServerDirectory fallback = newest.get(0).directory();
+        ServerDirectory fallback = newest.getFirst().directory();
         for (Extent extent : newest) {
             try {
                 extent.directory().requireLogs();

@@ -42,7 +42,7 @@ public final class FinishedMove {
      */
     public static void compare(ClientConfig grove, long zxid, List<Source.Item> source, boolean isPartial)
             throws IOException {
-        ForeignTree tree = ((Source.Tree) source.get(0)).tree();
+        ForeignTree tree = ((Source.Tree) source.getFirst()).tree();
         long last = ((Source.End) source.get(1)).seenZxid(tree.zxid());
         if (last != zxid) {
             String sign = "the given data ends at 0x" + Long.toHexString(last);

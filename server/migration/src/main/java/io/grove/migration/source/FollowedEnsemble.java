@@ -195,7 +195,7 @@ public final class FollowedEnsemble implements Source, ServerMonitor.Listener, L
             backlog.add(new End("the leader sent all its proposals after losing its quorum", epoch));
         } else if (directories.isEnoughFor(voters)) {
             List<Item> rest = directories.rest(voters, zxid == 0 ? -1 : epoch, zxid, progress);
-            if (last == null && rest.get(0) instanceof Tree whole) {
+            if (last == null && rest.getFirst() instanceof Tree whole) {
                 Set<Long> proven = standing.stopped();
                 proven.retainAll(directories.directories().keySet());
                 Voters.requireProofFor(whole.tree(), proven);

@@ -73,7 +73,7 @@ final class TenantHistoryCalls {
             FlowControlledStream<ReadHistoryResponse> response) {
         Visibility visibility = Visibility.owned(services.core().state(), caller);
         List<String> paths = request.getPathsList();
-        Tenant tenant = paths.isEmpty() || paths.size() > PATHS_MAX ? null : visibility.tenantAt(paths.get(0));
+        Tenant tenant = paths.isEmpty() || paths.size() > PATHS_MAX ? null : visibility.tenantAt(paths.getFirst());
         if (tenant == null || !paths.stream().allMatch(path -> tenant.equals(visibility.tenantAt(path)))) {
             return Optional.empty();
         }

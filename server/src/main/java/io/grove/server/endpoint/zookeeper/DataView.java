@@ -22,7 +22,7 @@ final class DataView {
     /** The path whose data the query reads; empty if it reads no data. */
     static String path(Query query) {
         if (query instanceof Query.Batch batch) {
-            return path(batch.queries().get(0));
+            return path(batch.queries().getFirst());
         }
         return query instanceof Query.Get get ? get.path().value() : "";
     }
@@ -44,7 +44,7 @@ final class DataView {
 
     private static Reply seen(String path, Reply reply) {
         if (reply instanceof Reply.Batch batch) {
-            Reply first = batch.replies().get(0);
+            Reply first = batch.replies().getFirst();
             Reply counted = batch.replies().get(1);
             boolean isHidden =
                     counted instanceof Reply.Rejection rejection && rejection.reason() == RejectionReason.NO_AUTH;

@@ -32,7 +32,7 @@ record RequestInProgress(
 
     /** The first of the paths. */
     String path() {
-        return paths.isEmpty() ? "" : paths.get(0);
+        return paths.isEmpty() ? "" : paths.getFirst();
     }
 
     /** Whether the endpoint made this request itself, so that the client expects no response. */

@@ -61,7 +61,7 @@ final class Contenders implements AutoCloseable {
             // report that it holds the lock.
             return deadline.awaitValue("a holder of the lock", () -> {
                 List<Worker> holders = holders();
-                return holders.size() == 1 ? Optional.of(holders.get(0)) : Optional.empty();
+                return holders.size() == 1 ? Optional.of(holders.getFirst()) : Optional.empty();
             });
         } catch (TimeoutException e) {
             if (holders().size() > 1) {

@@ -226,7 +226,7 @@ final class Demo implements AutoCloseable {
         if (!report.isClean()) {
             report.violations().forEach(narrator::printInStep);
             throw new DemoFailure(
-                    "acknowledged writes do not match: " + report.violations().get(0));
+                    "acknowledged writes do not match: " + report.violations().getFirst());
         }
         narrator.printInStep(
                 report.acknowledged() + " writes acknowledged: each exists, exactly once, in its session's order");

@@ -125,7 +125,7 @@ public final class BackupChainHistory implements History {
                                     .collect(Collectors.joining(", ")),
                     null);
         }
-        return found.get(0);
+        return found.getFirst();
     }
 
     private static String description(BackupChain files) {

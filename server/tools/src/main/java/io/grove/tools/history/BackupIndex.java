@@ -73,7 +73,7 @@ final class BackupIndex {
                 // The files are sorted by their ends, so this file covers all files seen so far that begin at the same
                 // index or later.
                 segments.tailMap(file.after()).clear();
-                segments.put(file.after(), new Segment(file, ends.get(0), ends.get(1)));
+                segments.put(file.after(), new Segment(file, ends.getFirst(), ends.get(1)));
             } catch (IOException e) {
                 faults.put(file.path(), e);
             }

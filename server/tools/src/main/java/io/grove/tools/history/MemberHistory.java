@@ -112,7 +112,7 @@ public final class MemberHistory implements History, AutoCloseable {
         }
         Map<MemberAddress, Exception> failures = new LinkedHashMap<>();
         while (failures.size() < members.size()) {
-            MemberAddress member = members.get(0);
+            MemberAddress member = members.getFirst();
             Optional<Mark> before = replay.proven();
             try {
                 readAt(member, from, replay, wanted);
@@ -167,7 +167,7 @@ public final class MemberHistory implements History, AutoCloseable {
     private static void fail(Map<MemberAddress, Exception> failures) throws IOException {
         List<Exception> all = List.copyOf(failures.values());
         String message = all.stream().map(MemberHistory::text).distinct().count() == 1
-                ? text(all.get(0))
+                ? text(all.getFirst())
                 : failures.entrySet().stream()
                         .map(failure -> "at " + failure.getKey() + ", " + text(failure.getValue()))
                         .collect(Collectors.joining(". "));
@@ -177,7 +177,7 @@ public final class MemberHistory implements History, AutoCloseable {
                     .min(Comparator.comparingLong(Mark::index));
             throw new HistoryException(message, first.orElse(null));
         }
-        if (all.get(0) instanceof GroveException failure && all.stream().allMatch(GroveException.class::isInstance)) {
+        if (all.getFirst() instanceof GroveException failure && all.stream().allMatch(GroveException.class::isInstance)) {
             throw new GroveException(failure.reason(), message);
         }
         throw new FormatException(message);

@@ -89,7 +89,7 @@ public final class ReplayedHistories implements Histories {
             Map<MemberAddress, CompletableFuture<?>> purges = new LinkedHashMap<>();
             for (MemberAddress member : routes.addresses()) {
                 calls.add(new HistoryCalls(config.withRequestTimeout(limit), member));
-                purges.put(member, calls.get(calls.size() - 1).purge(term));
+                purges.put(member, calls.getLast().purge(term));
             }
             DaemonThreads.runAfter(
                     QUIET_S,

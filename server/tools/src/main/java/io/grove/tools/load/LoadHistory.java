@@ -79,7 +79,7 @@ final class LoadHistory {
                 found.add("LOST: write " + entry.getKey() + " was acknowledged as " + name + " and is not there");
             } else if (present.size() > 1) {
                 found.add("APPLIED TWICE: write " + entry.getKey() + " is there as " + present);
-            } else if (!present.get(0).equals(name)) {
+            } else if (!present.getFirst().equals(name)) {
                 found.add("write " + entry.getKey() + " was acknowledged as " + name + " and is there as " + present);
             }
             String sequence = name.substring(prefix(0).length());

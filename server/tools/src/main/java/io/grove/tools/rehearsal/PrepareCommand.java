@@ -55,11 +55,11 @@ public final class PrepareCommand implements Callable<Integer> {
                 start(layout, id, servers);
             }
             awaitReady(servers);
-            probe(servers.get(0).adminPort());
+            probe(servers.getFirst().adminPort());
             int exitCode = load(layout.clientAddresses());
             // Restart a member, so that a start with a snapshot and a log is also recorded.
             servers.remove(0).close();
-            start(layout, layout.ids().get(0), servers);
+            start(layout, layout.ids().getFirst(), servers);
             awaitReady(servers);
             return exitCode;
         } finally {

@@ -184,7 +184,7 @@ public final class UpCommand implements Callable<Integer> {
                     .put("data", layout.directory().toString())
                     .put("servers", layout.clientAddresses())
                     .put("zookeeper", layout.zookeeperAddresses())
-                    .put("console", console(layout.members().get(0)))
+                    .put("console", console(layout.members().getFirst()))
                     .put("variables", variables == null ? null : variables.toString())
                     .put(
                             "members",
@@ -213,7 +213,7 @@ public final class UpCommand implements Callable<Integer> {
         }
         out.println("Try it: grove status" + servers);
         out.println("              grove shell" + servers);
-        String console = console(layout.members().get(0));
+        String console = console(layout.members().getFirst());
         if (console != null) {
             out.println("Console: " + console
                     + (variables == null

@@ -142,7 +142,7 @@ public final class Members implements AutoCloseable {
 
     /** The leader, or any member when there is none. */
     public String leader() {
-        return ensemble.leader().orElse(ids().get(0));
+        return ensemble.leader().orElse(ids().getFirst());
     }
 
     /** All members except the leader, in random order. */

@@ -31,7 +31,7 @@ record LockSite(
     static final Duration READY_TIMEOUT = Duration.ofMinutes(3);
 
     private MemberPorts victim() {
-        return ensemble.layout().members().get(0);
+        return ensemble.layout().members().getFirst();
     }
 
     private List<MemberPorts> others() {

@@ -54,7 +54,7 @@ final class LockSites implements AutoCloseable {
         List<LockSite> sites = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             List<MemberPorts> own = members.subList(i * MEMBERS, (i + 1) * MEMBERS);
-            String host = own.get(0).id();
+            String host = own.getFirst().id();
             LocalEnsemble ensemble =
                     ensemble(new EnsembleLayout("grove", directory.resolve("ensemble-" + (i + 1)), own), network);
             Map<HolderKind, HolderProcess> processes = processes(kinds, host, builder -> network.around(host, builder));

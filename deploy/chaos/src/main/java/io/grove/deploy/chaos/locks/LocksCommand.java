@@ -102,7 +102,7 @@ public final class LocksCommand implements Callable<Integer> {
             return Optional.of("--ensembles is " + ensembles + ", and has to be 1 to " + ENSEMBLES_MAX);
         }
         for (HolderKind kind : HolderKind.values()) {
-            String program = kind.command(holders).get(0);
+            String program = kind.command(holders).getFirst();
             if (!Files.isExecutable(Path.of(program))) {
                 return Optional.of("there is no holder " + program + "; run deploy/chaos/holders/install " + holders);
             }

@@ -16,9 +16,9 @@ import io.grove.server.request.ServerResponse;
  */
 public final class NumberedWriteMapping {
     private static final OneofDescriptor OPERATION =
-            WriteRequest.getDescriptor().getOneofs().get(0);
+            WriteRequest.getDescriptor().getOneofs().getFirst();
     private static final OneofDescriptor RESULT =
-            WriteResponse.getDescriptor().getOneofs().get(0);
+            WriteResponse.getDescriptor().getOneofs().getFirst();
 
     private final WriteRequest message;
     private final io.grove.api.v1.Request onStream;

@@ -53,7 +53,7 @@ public final class OversizedRequests {
                 request.getUnknownFields().getField(REJECTION_FIELD).getLengthDelimitedList();
         try {
             Error error =
-                    values.isEmpty() ? null : Error.parseFrom(values.get(0).substring(0, length(values.get(0))));
+                    values.isEmpty() ? null : Error.parseFrom(values.getFirst().substring(0, length(values.getFirst())));
             return error == null
                     ? null
                     : new Rejection(RejectionReason.TOO_LARGE, error.getMessage(), error.getMetadataMap(), -1);

@@ -130,10 +130,10 @@ final class WriteMapping {
                 owners.add(owner(request.getOperations(i).getCreate()));
             }
         }
-        if (owners.stream().anyMatch(owner -> !isSame(owner, owners.get(0)))) {
+        if (owners.stream().anyMatch(owner -> !isSame(owner, owners.getFirst()))) {
             throw RejectedException.badArguments("the ephemerals of one commit have different owners");
         }
-        return new Request.Write(command, owners.isEmpty() ? null : owners.get(0));
+        return new Request.Write(command, owners.isEmpty() ? null : owners.getFirst());
     }
 
     private static boolean isSame(@Nullable Credential one, @Nullable Credential other) {
