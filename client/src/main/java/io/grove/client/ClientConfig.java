@@ -223,13 +223,11 @@ public record ClientConfig(
         Duration requestTimeout;
         ClientLimits limits;
 
-        @Nullable
-        ClientTls tls;
+        @Nullable ClientTls tls;
 
         ClientIdentity identity;
 
-        @Nullable
-        Tracing tracing;
+        @Nullable Tracing tracing;
 
         boolean learnMembers;
         Root root;

@@ -36,7 +36,9 @@ final class AccessCodec {
     }
 
     static Caller callerOf(List<Identity> identities) {
-        return identities.size() == 1 && identities.getFirst().equals(ENSEMBLE) ? Caller.ENSEMBLE : new Caller(identities);
+        return identities.size() == 1 && identities.getFirst().equals(ENSEMBLE)
+                ? Caller.ENSEMBLE
+                : new Caller(identities);
     }
 
     static IdentityEntry encode(Identity identity) {

@@ -228,8 +228,7 @@ public final class StateDigest {
                     .add(role.members().size());
             role.grants().forEach((path, mask) -> fingerprint.add(path.value()).add(mask));
             role.members()
-                    .forEach(
-                            (member, _) -> fingerprint.add(member.scheme()).add(member.id()));
+                    .forEach((member, _) -> fingerprint.add(member.scheme()).add(member.id()));
         });
         table.paths().forEach((path, mode) -> fingerprint.add(path.value()).add(mode.name()));
         table.tenants().forEach((name, tenant) -> add(fingerprint, tenant));

@@ -156,51 +156,51 @@ public final class GroveCore implements Target {
 
     private String one(Result result) {
         switch (result) {
-case Result.Failure failure -> {
-            return failure.code().name();
+            case Result.Failure failure -> {
+                return failure.code().name();
+            }
+            case Result.Created created -> {
+                return "created " + ResponseText.path(created.path()) + ": " + stat(created.stat());
+            }
+            case Result.DataSet set -> {
+                return "set: " + stat(set.stat());
+            }
+            case Result.AclSet set -> {
+                return "set: " + stat(set.stat());
+            }
+            case Result.Deleted _ -> {
+                return "deleted";
+            }
+            case Result.Checked _ -> {
+                return "holds";
+            }
+            default -> throw new IllegalArgumentException("no text for " + result);
         }
-case Result.Created created -> {
-            return "created " + ResponseText.path(created.path()) + ": " + stat(created.stat());
-        }
-case Result.DataSet set -> {
-            return "set: " + stat(set.stat());
-        }
-case Result.AclSet set -> {
-            return "set: " + stat(set.stat());
-        }
-case Result.Deleted _ -> {
-            return "deleted";
-        }
-case Result.Checked _ -> {
-            return "holds";
-        }
-default -> throw new IllegalArgumentException("no text for " + result);
-}
-        
     }
 
     private List<String> read(Step step) {
         Op op = step.op();
         Caller caller = callers.get(step.sender());
         switch (op) {
-case Op.MultiRead several -> {
-            List<String> lines = new ArrayList<>();
-            lines.add("results " + several.operations().size());
-            several.operations().forEach(each -> lines.add("- " + partOfSeveral(each, caller)));
-            return List.copyOf(lines);
+            case Op.MultiRead several -> {
+                List<String> lines = new ArrayList<>();
+                lines.add("results " + several.operations().size());
+                several.operations().forEach(each -> lines.add("- " + partOfSeveral(each, caller)));
+                return List.copyOf(lines);
+            }
+            case Op.Tree tree -> {
+                return tree(tree.path(), caller);
+            }
+            case Op.Ephemerals ephemerals -> {
+                List<String> owned = new ArrayList<>();
+                state.sessions().ephemerals(session(step.sender())).forEach(path -> owned.add(path.value()));
+                owned.removeIf(path -> !path.startsWith(ephemerals.prefix()));
+                return List.of(ResponseText.names(owned));
+            }
+            default -> {
+                return List.of(readOne(op, caller));
+            }
         }
-case Op.Tree tree -> {
-            return tree(tree.path(), caller);
-        }
-case Op.Ephemerals ephemerals -> {
-            List<String> owned = new ArrayList<>();
-            state.sessions().ephemerals(session(step.sender())).forEach(path -> owned.add(path.value()));
-            owned.removeIf(path -> !path.startsWith(ephemerals.prefix()));
-            return List.of(ResponseText.names(owned));
-        }
-default -> {return List.of(readOne(op, caller));}
-}
-        
     }
 
     private String partOfSeveral(Op op, Caller caller) {
@@ -211,25 +211,24 @@ default -> {return List.of(readOne(op, caller));}
 
     private String readOne(Op op, Caller caller) {
         switch (op) {
-case Op.Get get -> {
-            return found(get.path(), caller, znode -> ResponseText.data(znode.data()) + " " + stat(znode.stat()));
+            case Op.Get get -> {
+                return found(get.path(), caller, znode -> ResponseText.data(znode.data()) + " " + stat(znode.stat()));
+            }
+            case Op.Exists exists -> {
+                return found(exists.path(), caller, znode -> stat(znode.stat()));
+            }
+            case Op.Children children -> {
+                return found(children.path(), caller, znode -> names(znode) + " " + stat(znode.stat()));
+            }
+            case Op.Count count -> {
+                return found(count.path(), caller, znode -> Long.toString(znode.descendants()));
+            }
+            case Op.GetAcl getAcl -> {
+                Znode znode = state.tree().find(GroveOperations.path(getAcl.path()));
+                return znode == null ? ErrorCode.NO_NODE.name() : acl(znode, caller);
+            }
+            default -> throw new IllegalArgumentException("no read for " + op);
         }
-case Op.Exists exists -> {
-            return found(exists.path(), caller, znode -> stat(znode.stat()));
-        }
-case Op.Children children -> {
-            return found(children.path(), caller, znode -> names(znode) + " " + stat(znode.stat()));
-        }
-case Op.Count count -> {
-            return found(count.path(), caller, znode -> Long.toString(znode.descendants()));
-        }
-case Op.GetAcl getAcl -> {
-            Znode znode = state.tree().find(GroveOperations.path(getAcl.path()));
-            return znode == null ? ErrorCode.NO_NODE.name() : acl(znode, caller);
-        }
-default -> throw new IllegalArgumentException("no read for " + op);
-}
-        
     }
 
     /** READ or ADMIN permission shows the ACL. Without ADMIN, digests are masked. */

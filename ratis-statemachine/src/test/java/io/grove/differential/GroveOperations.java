@@ -28,20 +28,21 @@ final class GroveOperations {
 
     static Command command(Op op, SessionId sender) {
         switch (op) {
-case Op.Multi multi -> {
-            return new Command.Multi(multi.operations().stream()
-                    .map(each -> operation(each, sender))
-                    .toList());
+            case Op.Multi multi -> {
+                return new Command.Multi(multi.operations().stream()
+                        .map(each -> operation(each, sender))
+                        .toList());
+            }
+            case Op.Close _ -> {
+                return new Command.CloseSession(sender, CloseReason.CLIENT, 0);
+            }
+            case Op.SetAcl set -> {
+                return new Command.SetAcl(path(set.path()), acl(set.acl()), version(set.version()));
+            }
+            default -> {
+                return operation(op, sender);
+            }
         }
-case Op.Close _ -> {
-            return new Command.CloseSession(sender, CloseReason.CLIENT, 0);
-        }
-case Op.SetAcl set -> {
-            return new Command.SetAcl(path(set.path()), acl(set.acl()), version(set.version()));
-        }
-default -> {return operation(op, sender);}
-}
-        
     }
 
     static Command quota(Op.SetQuota quota) {
@@ -56,30 +57,29 @@ default -> {return operation(op, sender);}
 
     private static Command.Operation operation(Op op, SessionId sender) {
         switch (op) {
-case Op.Create create -> {
-            CreateMode mode = mode(create.mode());
-            return new Command.Create(
-                    create.path(),
-                    create.data(),
-                    mode,
-                    mode.isEphemeral() ? sender : SessionId.NONE,
-                    create.ttlMs(),
-                    acl(create.acl()),
-                    IfExists.FAIL,
-                    CreateParents.NO);
+            case Op.Create create -> {
+                CreateMode mode = mode(create.mode());
+                return new Command.Create(
+                        create.path(),
+                        create.data(),
+                        mode,
+                        mode.isEphemeral() ? sender : SessionId.NONE,
+                        create.ttlMs(),
+                        acl(create.acl()),
+                        IfExists.FAIL,
+                        CreateParents.NO);
+            }
+            case Op.Delete delete -> {
+                return new Command.Delete(path(delete.path()), Expected.version(version(delete.version())));
+            }
+            case Op.SetData set -> {
+                return new Command.SetData(path(set.path()), set.data(), Expected.version(version(set.version())));
+            }
+            case Op.Check check -> {
+                return new Command.Check(path(check.path()), Expected.version(version(check.version())));
+            }
+            default -> throw new IllegalArgumentException("no command for " + op);
         }
-case Op.Delete delete -> {
-            return new Command.Delete(path(delete.path()), Expected.version(version(delete.version())));
-        }
-case Op.SetData set -> {
-            return new Command.SetData(path(set.path()), set.data(), Expected.version(version(set.version())));
-        }
-case Op.Check check -> {
-            return new Command.Check(path(check.path()), Expected.version(version(check.version())));
-        }
-default -> throw new IllegalArgumentException("no command for " + op);
-}
-        
     }
 
     private static CreateMode mode(org.apache.zookeeper.CreateMode mode) {

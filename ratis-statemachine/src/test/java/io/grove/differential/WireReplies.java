@@ -55,57 +55,60 @@ final class WireReplies {
 
     private String write(Op op, InputArchive body) {
         switch (op) {
-case Op.Create _ -> {
-            Create2Response created = read(body, new Create2Response());
-            return created(created.getPath(), created.getStat());
+            case Op.Create _ -> {
+                Create2Response created = read(body, new Create2Response());
+                return created(created.getPath(), created.getStat());
+            }
+            case Op.Delete _ -> {
+                return "deleted";
+            }
+            case Op.SetData _ -> {
+                return "set: " + stat(read(body, new SetDataResponse()).getStat());
+            }
+            case Op.SetAcl _ -> {
+                return "set: " + stat(read(body, new SetACLResponse()).getStat());
+            }
+            case Op.Close _ -> {
+                return "closed";
+            }
+            default -> {
+                return "holds";
+            }
         }
-case Op.Delete _ -> {
-            return "deleted";
-        }
-case Op.SetData _ -> {
-            return "set: " + stat(read(body, new SetDataResponse()).getStat());
-        }
-case Op.SetAcl _ -> {
-            return "set: " + stat(read(body, new SetACLResponse()).getStat());
-        }
-case Op.Close _ -> {
-            return "closed";
-        }
-default -> {return "holds";}
-}
-        
     }
 
     private String read(Op op, InputArchive body) {
         switch (op) {
-case Op.Get _ -> {
-            GetDataResponse got = read(body, new GetDataResponse());
-            return ResponseText.data(got.getData()) + " " + stat(got.getStat());
+            case Op.Get _ -> {
+                GetDataResponse got = read(body, new GetDataResponse());
+                return ResponseText.data(got.getData()) + " " + stat(got.getStat());
+            }
+            case Op.Exists _ -> {
+                return stat(read(body, new ExistsResponse()).getStat());
+            }
+            case Op.Children _ -> {
+                GetChildren2Response got = read(body, new GetChildren2Response());
+                return ResponseText.names(got.getChildren()) + " " + stat(got.getStat());
+            }
+            case Op.GetAcl _ -> {
+                GetACLResponse got = read(body, new GetACLResponse());
+                return got.getAcl().stream().map(WireReplies::grant).toList() + " " + stat(got.getStat());
+            }
+            case Op.Count _ -> {
+                return Integer.toString(
+                        read(body, new GetAllChildrenNumberResponse()).getTotalNumber());
+            }
+            case Op.Ephemerals _ -> {
+                return ResponseText.names(
+                        read(body, new GetEphemeralsResponse()).getEphemerals());
+            }
+            case Op.Watch watch -> {
+                return watched(watch, body);
+            }
+            default -> {
+                return "done";
+            }
         }
-case Op.Exists _ -> {
-            return stat(read(body, new ExistsResponse()).getStat());
-        }
-case Op.Children _ -> {
-            GetChildren2Response got = read(body, new GetChildren2Response());
-            return ResponseText.names(got.getChildren()) + " " + stat(got.getStat());
-        }
-case Op.GetAcl _ -> {
-            GetACLResponse got = read(body, new GetACLResponse());
-            return got.getAcl().stream().map(WireReplies::grant).toList() + " " + stat(got.getStat());
-        }
-case Op.Count _ -> {
-            return Integer.toString(
-                    read(body, new GetAllChildrenNumberResponse()).getTotalNumber());
-        }
-case Op.Ephemerals _ -> {
-            return ResponseText.names(read(body, new GetEphemeralsResponse()).getEphemerals());
-        }
-case Op.Watch watch -> {
-            return watched(watch, body);
-        }
-default -> {return "done";}
-}
-        
     }
 
     /** For a watch that is registered by a read, the reply is the read's result. */
@@ -131,27 +134,28 @@ default -> {return "done";}
 
     private String one(OpResult result) {
         switch (result) {
-case OpResult.ErrorResult error -> {
-            return error.getErr() == 0 ? "undone" : error(error.getErr());
+            case OpResult.ErrorResult error -> {
+                return error.getErr() == 0 ? "undone" : error(error.getErr());
+            }
+            case OpResult.CreateResult created -> {
+                return created(created.getPath(), created.getStat());
+            }
+            case OpResult.SetDataResult set -> {
+                return "set: " + stat(set.getStat());
+            }
+            case OpResult.DeleteResult _ -> {
+                return "deleted";
+            }
+            case OpResult.GetDataResult got -> {
+                return ResponseText.data(got.getData()) + " " + stat(got.getStat());
+            }
+            case OpResult.GetChildrenResult got -> {
+                return ResponseText.names(got.getChildren());
+            }
+            default -> {
+                return "holds";
+            }
         }
-case OpResult.CreateResult created -> {
-            return created(created.getPath(), created.getStat());
-        }
-case OpResult.SetDataResult set -> {
-            return "set: " + stat(set.getStat());
-        }
-case OpResult.DeleteResult _ -> {
-            return "deleted";
-        }
-case OpResult.GetDataResult got -> {
-            return ResponseText.data(got.getData()) + " " + stat(got.getStat());
-        }
-case OpResult.GetChildrenResult got -> {
-            return ResponseText.names(got.getChildren());
-        }
-default -> {return "holds";}
-}
-        
     }
 
     private String created(String path, Stat stat) {

@@ -9,7 +9,6 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.assertj.core.util.introspection.FieldSupport;
 import org.junit.jupiter.api.Tag;

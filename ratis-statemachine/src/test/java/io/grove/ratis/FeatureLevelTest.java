@@ -12,7 +12,6 @@ import io.grove.ratis.directory.StartRejectedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -96,7 +95,6 @@ class FeatureLevelTest {
 
     private static void raise(TestMember member) {
         Command raise = new Command.RaiseFeatureLevel(NEXT);
-        var _ =
-                member.node.propose(new Batch(1_000, List.of(CommandEnvelope.ofEnsemble(raise))));
+        var _ = member.node.propose(new Batch(1_000, List.of(CommandEnvelope.ofEnsemble(raise))));
     }
 }

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.grove.ratis.directory.RatisSettings;
 import java.nio.file.Path;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;

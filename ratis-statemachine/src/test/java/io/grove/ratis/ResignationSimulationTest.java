@@ -2,12 +2,11 @@ package io.grove.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.IdentityHashMap;
 import io.grove.ratis.transport.FollowerStatus;
 import io.grove.ratis.transport.FollowerStatus.Delivery;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;

@@ -29,48 +29,49 @@ public final class ScenarioText {
 
     String result(Result result) {
         switch (result) {
-case Result.Created created -> {
-            return created(created);
+            case Result.Created created -> {
+                return created(created);
+            }
+            case Result.DataSet set -> {
+                return "set to version " + set.stat().version();
+            }
+            case Result.Added added -> {
+                return "sum " + added.value() + " at version " + added.stat().version();
+            }
+            case Result.Deleted _ -> {
+                return "deleted";
+            }
+            case Result.TreeDeleted deleted -> {
+                return "deleted " + deleted.count() + " znodes";
+            }
+            case Result.AclSet set -> {
+                return "set to aversion " + set.stat().aversion();
+            }
+            case Result.Accepted _ -> {
+                return "quota set";
+            }
+            case Result.Checked _ -> {
+                return "holds";
+            }
+            case Result.SessionAttached attached -> {
+                return "session " + names.apply(attached.sessionId()) + " epoch=" + attached.attachEpoch() + " timeout="
+                        + attached.timeoutMs() + "ms last-write=" + attached.lastWriteNumber();
+            }
+            case Result.Done _ -> {
+                return "done";
+            }
+            case Result.Failure failure -> {
+                return failure.code()
+                        + (failure.path().isEmpty() ? "" : " " + quotedIfOdd(failure.path()))
+                        + (failure.failedOperation() < 0 ? "" : " at operation " + failure.failedOperation());
+            }
+            case Result.Committed committed -> {
+                return "committed " + committed.results().size();
+            }
+            default -> {
+                return read(result);
+            }
         }
-case Result.DataSet set -> {
-            return "set to version " + set.stat().version();
-        }
-case Result.Added added -> {
-            return "sum " + added.value() + " at version " + added.stat().version();
-        }
-case Result.Deleted _ -> {
-            return "deleted";
-        }
-case Result.TreeDeleted deleted -> {
-            return "deleted " + deleted.count() + " znodes";
-        }
-case Result.AclSet set -> {
-            return "set to aversion " + set.stat().aversion();
-        }
-case Result.Accepted _ -> {
-            return "quota set";
-        }
-case Result.Checked _ -> {
-            return "holds";
-        }
-case Result.SessionAttached attached -> {
-            return "session " + names.apply(attached.sessionId()) + " epoch=" + attached.attachEpoch() + " timeout="
-                    + attached.timeoutMs() + "ms last-write=" + attached.lastWriteNumber();
-        }
-case Result.Done _ -> {
-            return "done";
-        }
-case Result.Failure failure -> {
-            return failure.code()
-                    + (failure.path().isEmpty() ? "" : " " + quotedIfOdd(failure.path()))
-                    + (failure.failedOperation() < 0 ? "" : " at operation " + failure.failedOperation());
-        }
-case Result.Committed committed -> {
-            return "committed " + committed.results().size();
-        }
-default -> {return read(result);}
-}
-        
     }
 
     private static String created(Result.Created created) {
@@ -85,18 +86,19 @@ default -> {return read(result);}
 
     private static String read(Result result) {
         switch (result) {
-case Result.StatRead read -> {
-            return read.stat() == null ? "no znode" : "version " + read.stat().version();
+            case Result.StatRead read -> {
+                return read.stat() == null
+                        ? "no znode"
+                        : "version " + read.stat().version();
+            }
+            case Result.DataRead read -> {
+                return data(read.data()) + " of version " + read.stat().version();
+            }
+            case Result.ChildrenRead read -> {
+                return read.names() + " of cversion " + read.stat().cversion();
+            }
+            default -> throw new IllegalStateException("no text for " + result);
         }
-case Result.DataRead read -> {
-            return data(read.data()) + " of version " + read.stat().version();
-        }
-case Result.ChildrenRead read -> {
-            return read.names() + " of cversion " + read.stat().cversion();
-        }
-default -> throw new IllegalStateException("no text for " + result);
-}
-        
     }
 
     static String change(Change change) {

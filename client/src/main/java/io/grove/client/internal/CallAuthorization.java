@@ -40,7 +40,8 @@ final class CallAuthorization {
         basic = credentials.isEmpty()
                 ? UnaryOperator.identity()
                 : adding("Basic "
-                        + Base64.getEncoder().encodeToString(credentials.getFirst().proof()));
+                        + Base64.getEncoder()
+                                .encodeToString(credentials.getFirst().proof()));
         tokens = config.identity()
                 .token()
                 .map(source -> new TokenFetcher(source, loop, config.requestTimeout()))

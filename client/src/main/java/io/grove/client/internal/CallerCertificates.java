@@ -1,6 +1,5 @@
 package io.grove.client.internal;
 
-import java.util.Collections;
 import io.grove.api.internal.health.CallerRules;
 import io.grove.api.internal.health.Finding;
 import io.grove.api.internal.pem.Password;
@@ -12,6 +11,7 @@ import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -58,7 +58,7 @@ class ExitTest {
                 case "group" -> {
                     GroupMembership group = new GroupMembership(client, "/held");
                     group.join("a", new byte[0]).join();
-                    return () -> {
+                    yield () -> {
                         var _ = group.leave("a");
                     };
                 }

@@ -184,8 +184,7 @@ public final class HistoryDirectory {
                     && file.startsWith(files.kept())
                     && at > 0
                     && at + 1 < listing.bases().size()
-                    && isNeedless(
-                            left.getLast(), base, listing.bases().get(at + 1), listing)) {
+                    && isNeedless(left.getLast(), base, listing.bases().get(at + 1), listing)) {
                 Files.deleteIfExists(file);
             } else {
                 left.add(base);

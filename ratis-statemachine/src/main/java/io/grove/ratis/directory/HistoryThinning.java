@@ -70,8 +70,7 @@ final class HistoryThinning {
                     .filter(log -> log.last().orElse(end.index()) > base.mark().index())
                     .map(LogFile::path)
                     .toList();
-            long ageMs =
-                    bases.getLast().mark().timeMs() - base.mark().timeMs();
+            long ageMs = bases.getLast().mark().timeMs() - base.mark().timeMs();
             // How many intervals of this duration fit into this interval's age. Its bytes are multiplied by that to get
             // a cost, so periods with few writes are cheap to keep.
             double spans = (ageMs + 1.0) / (end.timeMs() - base.mark().timeMs() + 1.0);

@@ -108,7 +108,9 @@ public final class LogCheck {
             throws StartRejectedException {
         List<LogFile> needed = LogFiles.afterLastGap(files, snapshotIndex);
         LogFiles.checkReaches(
-                logDirectory, needed.isEmpty() ? LogFiles.NO_LOG : needed.getFirst().first(), snapshotIndex);
+                logDirectory,
+                needed.isEmpty() ? LogFiles.NO_LOG : needed.getFirst().first(),
+                snapshotIndex);
         long end = -1;
         for (LogFile file : needed) {
             Checked result = checked.get(file);

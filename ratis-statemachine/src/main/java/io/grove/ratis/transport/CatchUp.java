@@ -1,7 +1,6 @@
 package io.grove.ratis.transport;
 
 import java.io.IOException;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.apache.ratis.server.leader.LogAppender;

@@ -244,9 +244,7 @@ final class SocketTransport implements RaftServerRpc, MemberStreams {
     }
 
     private <C extends Closeable> C kept(RaftPeerId peer, C connection) {
-        connections
-                .computeIfAbsent(peer, _ -> ConcurrentHashMap.newKeySet())
-                .add(connection);
+        connections.computeIfAbsent(peer, _ -> ConcurrentHashMap.newKeySet()).add(connection);
         return connection;
     }
 

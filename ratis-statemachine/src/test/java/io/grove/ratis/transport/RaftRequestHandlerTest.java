@@ -99,8 +99,7 @@ class RaftRequestHandlerTest {
                 .build();
         InstallSnapshotRequestProto request =
                 InstallSnapshotRequestProto.newBuilder().setSnapshotChunk(part).build();
-        var _ =
-                responses.reply(new Frame(RaftCall.INSTALL_SNAPSHOT.code(), request.toByteArray()));
+        var _ = responses.reply(new Frame(RaftCall.INSTALL_SNAPSHOT.code(), request.toByteArray()));
     }
 
     /** RB-03: Ratis immediately acknowledges entries that it already has in memory. */

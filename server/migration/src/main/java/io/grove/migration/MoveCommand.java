@@ -208,11 +208,9 @@ public final class MoveCommand extends BaseCommand {
             output.output().failure("NOT_COMPARED", finished + reason + ". Nothing was copied", Optional.empty());
             return GroveCli.DEGRADED;
         }
-        String text =
-                "A move into this ensemble has already finished, at ZooKeeper's zxid 0x" + Long.toHexString(zxid)
-                        + "; nothing was copied now. Grove matches the given data.";
-        output.output()
-                .result(new JsonLine().put("zxid", zxid).put("finished_before", true), zxid, text);
+        String text = "A move into this ensemble has already finished, at ZooKeeper's zxid 0x" + Long.toHexString(zxid)
+                + "; nothing was copied now. Grove matches the given data.";
+        output.output().result(new JsonLine().put("zxid", zxid).put("finished_before", true), zxid, text);
         return 0;
     }
 

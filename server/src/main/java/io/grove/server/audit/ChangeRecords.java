@@ -1,6 +1,5 @@
 package io.grove.server.audit;
 
-import java.util.Collections;
 import io.grove.access.AccessEdit;
 import io.grove.command.Change;
 import io.grove.command.Command;
@@ -21,6 +20,7 @@ import io.grove.tree.SessionId;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

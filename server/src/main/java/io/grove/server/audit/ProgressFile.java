@@ -1,6 +1,5 @@
 package io.grove.server.audit;
 
-import java.util.Collections;
 import io.grove.collection.PersistentSortedMap;
 import io.grove.file.PrivateFiles;
 import io.grove.tree.SessionId;
@@ -12,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;

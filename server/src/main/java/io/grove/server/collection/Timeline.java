@@ -1,7 +1,7 @@
 package io.grove.server.collection;
 
-import java.util.Objects;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**

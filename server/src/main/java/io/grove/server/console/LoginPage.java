@@ -23,7 +23,6 @@ import io.grove.tree.Identity;
 import io.grove.tree.SessionId;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;

@@ -17,8 +17,7 @@ final class LoopClock implements LongSupplier {
 
     /** Starts a clock, which stops with its loop. */
     LoopClock(ScheduledExecutorService loop) {
-        Future<?> _ =
-                loop.scheduleWithFixedDelay(() -> ms.addAndGet(STEP_MS), STEP_MS, STEP_MS, TimeUnit.MILLISECONDS);
+        Future<?> _ = loop.scheduleWithFixedDelay(() -> ms.addAndGet(STEP_MS), STEP_MS, STEP_MS, TimeUnit.MILLISECONDS);
     }
 
     @Override

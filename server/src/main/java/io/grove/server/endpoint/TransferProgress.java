@@ -11,7 +11,6 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelProgressiveFuture;
 import io.grpc.netty.shaded.io.netty.channel.ChannelProgressiveFutureListener;
 import io.grpc.netty.shaded.io.netty.channel.ChannelPromise;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollSocketChannel;
-import java.util.concurrent.Future;
 
 /**
  * Handlers for the start of a pipeline, which report that bytes cross the socket. They tell a large message on a slow

@@ -1,6 +1,5 @@
 package io.grove.server.leader;
 
-import java.util.Collections;
 import io.grove.command.Command;
 import io.grove.command.Result;
 import io.grove.machine.Applied;
@@ -10,6 +9,7 @@ import io.grove.session.Session;
 import io.grove.tree.SessionId;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

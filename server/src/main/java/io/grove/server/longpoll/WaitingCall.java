@@ -105,8 +105,7 @@ public abstract class WaitingCall {
     /** Runs a step with the response to a request from {@link CallContext}. */
     final void then(CompletableFuture<ServerResponse> request, Consumer<ServerResponse> step) {
         isCharged = true;
-        CompletableFuture<ServerResponse> _ =
-                request.whenComplete((result, never) -> step(() -> step.accept(result)));
+        CompletableFuture<ServerResponse> _ = request.whenComplete((result, never) -> step(() -> step.accept(result)));
     }
 
     /** Replaces the watch stream. */

@@ -178,7 +178,8 @@ final class FirstStart {
         return newest(admitted.stream().filter(Description::leads))
                 .map(leader -> existing(self, leader))
                 .orElseGet(() -> new Step.Wait(
-                        self.directory() + ", and the existing ensemble has no leader now to admit it", groups.getFirst()));
+                        self.directory() + ", and the existing ensemble has no leader now to admit it",
+                        groups.getFirst()));
     }
 
     /**

@@ -133,8 +133,7 @@ public final class MemberAdministration {
         };
         scheduler.schedule(once, RESPONSE_MS);
         // Delay the task a little, because a change's outcome is known before its response has left this member.
-        CompletableFuture<?> _ =
-                outcomes().whenComplete((done, failure) -> scheduler.schedule(once, RESPONSE_SEND_MS));
+        CompletableFuture<?> _ = outcomes().whenComplete((done, failure) -> scheduler.schedule(once, RESPONSE_SEND_MS));
     }
 
     private void submit(ChangeOrder order, int tries, CompletableFuture<Membership> outcome) {

@@ -189,8 +189,7 @@ final class PeerStream {
     }
 
     /** Takes the next frame; null if nothing waits. Only one thread at a time may take and send frames. */
-    @Nullable
-    ForwardRequest nextFrame() {
+    @Nullable ForwardRequest nextFrame() {
         synchronized (this) {
             if (isEnded) {
                 return null;

@@ -31,8 +31,7 @@ public final class ReadPoints {
     }
 
     /** This member's acknowledgment of its current term, for a read index request to the leader. */
-    @Nullable
-    TermAck termAck() {
+    @Nullable TermAck termAck() {
         ReplicatedLog started = log;
         return started == null ? null : started.witness();
     }

@@ -96,8 +96,7 @@ final class KerberosService {
      * point.
      */
     SaslServer server(CallbackHandler handler) throws SaslException {
-        Callable<SaslServer> create =
-                () -> Sasl.createSaslServer("GSSAPI", service, null, null, handler);
+        Callable<SaslServer> create = () -> Sasl.createSaslServer("GSSAPI", service, null, null, handler);
         SaslServer server;
         try {
             server = Subject.callAs(subject, create);

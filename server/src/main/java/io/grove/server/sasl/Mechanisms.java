@@ -85,13 +85,11 @@ public final class Mechanisms {
         return !passwords.isEmpty();
     }
 
-    @Nullable
-    String password(String user) {
+    @Nullable String password(String user) {
         return passwords.get(user);
     }
 
-    @Nullable
-    KerberosService kerberos() {
+    @Nullable KerberosService kerberos() {
         return kerberos;
     }
 

@@ -56,9 +56,10 @@ final class MemberCertificate {
         try {
             return Stream.ofNullable(certificate.getSubjectAlternativeNames())
                     .flatMap(Collection::stream)
-                    .filter(name -> name.getFirst().equals(DNS_NAME) || name.getFirst().equals(IP_ADDRESS))
-                    .map(name ->
-                            new Name(String.valueOf(name.get(1)), name.getFirst().equals(IP_ADDRESS)))
+                    .filter(name ->
+                            name.getFirst().equals(DNS_NAME) || name.getFirst().equals(IP_ADDRESS))
+                    .map(name -> new Name(
+                            String.valueOf(name.get(1)), name.getFirst().equals(IP_ADDRESS)))
                     .toList();
         } catch (CertificateParsingException e) {
             return List.of();

@@ -25,7 +25,7 @@ public record TlsMaterial(List<X509Certificate> chain, PrivateKey key, List<X509
     /** Describes the material without the private key. */
     @Override
     public String toString() {
-        return "TlsMaterial[subject=" + chain.getFirst().getSubjectX500Principal().getName() + ", trusted=" + trusted.size()
-                + "]";
+        return "TlsMaterial[subject="
+                + chain.getFirst().getSubjectX500Principal().getName() + ", trusted=" + trusted.size() + "]";
     }
 }

@@ -80,8 +80,7 @@ final class OtlpSpans implements Spans {
         }
         Map<String, String> headers = Map.of(
                 "traceparent", traceparent, "tracestate", tracestate.length() > TEXT_LENGTH_MAX ? "" : tracestate);
-        return W3CTraceContextPropagator.getInstance()
-                .extract(Context.root(), headers, (_, name) -> headers.get(name));
+        return W3CTraceContextPropagator.getInstance().extract(Context.root(), headers, (_, name) -> headers.get(name));
     }
 
     @Override

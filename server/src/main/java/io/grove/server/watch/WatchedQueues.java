@@ -1,8 +1,8 @@
 package io.grove.server.watch;
 
-import java.util.Collections;
 import io.grove.command.Change;
 import io.grove.tree.ZnodePath;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -415,8 +415,7 @@ public final class SessionLane {
                 && forwarder.send(sending.stream().map(step -> step.envelope).toList())) {
             sending.forEach(step -> step.isSent = true);
             unsentWrites -= sending.size();
-            lastSentNumber = Math.max(
-                    lastSentNumber, sending.getLast().envelope.writeNumber());
+            lastSentNumber = Math.max(lastSentNumber, sending.getLast().envelope.writeNumber());
         }
     }
 

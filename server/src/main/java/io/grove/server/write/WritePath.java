@@ -63,7 +63,8 @@ public final class WritePath {
         forwarder = new Forwarder(self, batcher, ports.peers(), lanes::commandsLost, isAlone);
         long timeoutMs = internalTimeoutMs(config);
         List<String> names = internalNames(self.value());
-        internal = new InternalSession(state, names.getFirst(), timeoutMs, inFlightMax, ports.secrets(), forwarder, lanes);
+        internal =
+                new InternalSession(state, names.getFirst(), timeoutMs, inFlightMax, ports.secrets(), forwarder, lanes);
         sessionless =
                 new InternalSession(state, names.get(1), timeoutMs, inFlightMax, ports.secrets(), forwarder, lanes);
         barriers = new BarrierGate(internal);

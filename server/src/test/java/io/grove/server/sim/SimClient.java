@@ -342,25 +342,25 @@ final class SimClient implements SimTransport.Listener {
     public void received(OutboundFrame frame, long bytesAhead) {
         lastHeardMs = time.nowMs();
         switch (frame) {
-case OutboundFrame.Opened opened -> opened(opened);
-case OutboundFrame.ResponseFrame onResponse -> onResponse(onResponse);
-case OutboundFrame.Events events -> events(events, bytesAhead);
-case OutboundFrame.Progress progress -> {
-            ordered(progress.zxid());
-            ensemble.expiries.heartbeatConfirmed(sessionId, heartbeatsMs.removeFirst());
-            liveWatches().forEach(watch -> watch.progress(progress.zxid(), progress, receiver));
-        }
-case OutboundFrame.Ended ended -> ended(ended.rejection());
-default -> {
-            assertThat(isClosing).as("Closed came unasked").isTrue();
-            if (isLeaving) {
-                // The session lingers with its ephemerals, and the client reattaches to it.
-                cut();
-            } else {
-                newSession();
+            case OutboundFrame.Opened opened -> opened(opened);
+            case OutboundFrame.ResponseFrame onResponse -> onResponse(onResponse);
+            case OutboundFrame.Events events -> events(events, bytesAhead);
+            case OutboundFrame.Progress progress -> {
+                ordered(progress.zxid());
+                ensemble.expiries.heartbeatConfirmed(sessionId, heartbeatsMs.removeFirst());
+                liveWatches().forEach(watch -> watch.progress(progress.zxid(), progress, receiver));
+            }
+            case OutboundFrame.Ended ended -> ended(ended.rejection());
+            default -> {
+                assertThat(isClosing).as("Closed came unasked").isTrue();
+                if (isLeaving) {
+                    // The session lingers with its ephemerals, and the client reattaches to it.
+                    cut();
+                } else {
+                    newSession();
+                }
             }
         }
-}
     }
 
     private void ordered(long zxid) {

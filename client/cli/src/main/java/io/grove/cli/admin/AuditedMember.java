@@ -1,6 +1,5 @@
 package io.grove.cli.admin;
 
-import java.util.Collections;
 import io.grove.client.AuditOptions;
 import io.grove.client.AuditPage;
 import io.grove.client.AuditRecord;
@@ -9,6 +8,7 @@ import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
 import io.grove.client.MemberAddress;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

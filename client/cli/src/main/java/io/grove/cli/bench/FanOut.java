@@ -75,12 +75,10 @@ final class FanOut implements Load {
         }
 
         private void change(BenchClient client) {
-            var _ = client.client()
-                    .set(path, client.value(), SetOptions.any())
-                    .exceptionally(failure -> {
-                        waiting.values().forEach(event -> event.completeExceptionally(failure));
-                        return null;
-                    });
+            var _ = client.client().set(path, client.value(), SetOptions.any()).exceptionally(failure -> {
+                waiting.values().forEach(event -> event.completeExceptionally(failure));
+                return null;
+            });
         }
     }
 }

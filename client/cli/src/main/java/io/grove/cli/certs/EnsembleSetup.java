@@ -120,7 +120,8 @@ public record EnsembleSetup(String cluster, List<String> members, String setting
             CertificateFolder.write(
                     dir.file("policy.yaml"), fill(template("policy.yaml"), ""), CertificateFolder.PUBLIC);
         }
-        return fill(template(joins ? "join.txt" : "start.txt"), fresh.getFirst()).replace("@DIRECTORY@", directory);
+        return fill(template(joins ? "join.txt" : "start.txt"), fresh.getFirst())
+                .replace("@DIRECTORY@", directory);
     }
 
     private String fill(String template, String member) {

@@ -129,8 +129,7 @@ final class Candidacy {
     private void elected(GroveClient session, Leadership won) {
         joined();
         leadership = won;
-        var _ =
-                won.lost().thenCompose(lost -> won.resign()).whenComplete((done, failure) -> campaignAgain(session));
+        var _ = won.lost().thenCompose(lost -> won.resign()).whenComplete((done, failure) -> campaignAgain(session));
     }
 
     private void joined() {

@@ -1,11 +1,11 @@
 package io.grove.client.spring;
 
-import java.util.Objects;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -54,7 +54,8 @@ record LeaderOnlyMethod(String bean, Class<?> type, Method method, String electi
                     if (singleton != null && !(singleton instanceof FactoryBean)) {
                         return of(name, singleton).stream();
                     }
-                    return Optional.ofNullable(beans.getType(name, false)).stream().flatMap(type -> ofType(name, type).stream());
+                    return Optional.ofNullable(beans.getType(name, false)).stream()
+                            .flatMap(type -> ofType(name, type).stream());
                 })
                 .toList();
     }
@@ -107,7 +108,8 @@ record LeaderOnlyMethod(String bean, Class<?> type, Method method, String electi
         boolean isOverridable = Modifier.isPublic(modifiers)
                 || Modifier.isProtected(modifiers)
                 || (declaring.getPackageName().equals(proxy.getClass().getPackageName())
-                        && Objects.equals(declaring.getClassLoader(), proxy.getClass().getClassLoader()));
+                        && Objects.equals(
+                                declaring.getClassLoader(), proxy.getClass().getClassLoader()));
         return isOverridable ? Optional.empty() : Optional.of("the bean's proxy cannot override it; make it public");
     }
 

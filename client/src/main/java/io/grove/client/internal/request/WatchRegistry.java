@@ -1,6 +1,5 @@
 package io.grove.client.internal.request;
 
-import java.util.Collections;
 import io.grove.api.v1.Response;
 import io.grove.api.v1.Turn;
 import io.grove.client.GroveException;
@@ -10,6 +9,7 @@ import io.grove.client.WatchMode;
 import io.grove.client.WatchOptions;
 import io.grove.client.internal.request.PendingRequest.Lifetime;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -89,8 +89,7 @@ final class SessionHandshake {
     }
 
     /** The handover for a successor, if the session was left to one. From any thread. */
-    @Nullable
-    SessionHandover handover() {
+    @Nullable SessionHandover handover() {
         return handover;
     }
 }

@@ -61,8 +61,7 @@ final class SessionStreams {
     }
 
     /** The current stream; null between streams. */
-    @Nullable
-    StreamAttempt attempt() {
+    @Nullable StreamAttempt attempt() {
         return attempt;
     }
 

@@ -122,8 +122,7 @@ final class SessionTraffic {
      * A read fails here. For a write, returns the error that must end the session, because later writes cannot skip its
      * write number.
      */
-    @Nullable
-    GroveException countBreak() {
+    @Nullable GroveException countBreak() {
         PendingRequest<?> request = window.countBreak();
         if (request == null) {
             return null;
@@ -154,14 +153,12 @@ final class SessionTraffic {
     }
 
     /** Why the stream has no accepted token, if an attempt has failed; otherwise null. */
-    @Nullable
-    GroveException obstacle() {
+    @Nullable GroveException obstacle() {
         return tokens == null ? null : tokens.obstacle();
     }
 
     /** The error that closes a client which started without a usable token; otherwise null. */
-    @Nullable
-    GroveException rejection() {
+    @Nullable GroveException rejection() {
         return tokens == null ? null : tokens.rejection();
     }
 
@@ -171,8 +168,7 @@ final class SessionTraffic {
     }
 
     /** Processes received responses and events; see {@link ItemIntake#take}. */
-    @Nullable
-    GroveException take(Items items, List<Runnable> calls) {
+    @Nullable GroveException take(Items items, List<Runnable> calls) {
         return intake.take(items, calls);
     }
 

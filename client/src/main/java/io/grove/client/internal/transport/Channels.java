@@ -100,8 +100,7 @@ public final class Channels {
      * The current TLS context; null for plaintext. The files are reread only when they have changed, because this runs
      * on threads that all clients share, even when a thousand clients reconnect.
      */
-    @Nullable
-    SslContext present() {
+    @Nullable SslContext present() {
         Secured last = lastGood;
         if (tls == null || last == null) {
             return null;

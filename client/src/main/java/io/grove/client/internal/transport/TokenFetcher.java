@@ -1,11 +1,11 @@
 package io.grove.client.internal.transport;
 
-import java.util.Collections;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
 import io.grove.client.TokenSource;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;

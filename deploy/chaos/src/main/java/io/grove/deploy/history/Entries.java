@@ -52,8 +52,8 @@ record Entries(
 
     static <K, T> Map<K, List<T>> groups(List<T> items, Function<T, K> key) {
         Map<K, List<T>> groups = new LinkedHashMap<>();
-        items.forEach(item -> groups.computeIfAbsent(key.apply(item), _ -> new ArrayList<>())
-                .add(item));
+        items.forEach(item ->
+                groups.computeIfAbsent(key.apply(item), _ -> new ArrayList<>()).add(item));
         return groups;
     }
 }

@@ -85,8 +85,8 @@ public record ZooCfg(Path file, Map<String, String> settings) {
             }
         }
         if (found.size() > 1) {
-            throw new IOException(file + " names the relative path " + name + ", which may be " + found.getFirst() + " or "
-                    + found.get(1) + ": run this command in the directory in which ZooKeeper was started");
+            throw new IOException(file + " names the relative path " + name + ", which may be " + found.getFirst()
+                    + " or " + found.get(1) + ": run this command in the directory in which ZooKeeper was started");
         }
         return found.isEmpty() ? path : found.getFirst();
     }

@@ -80,9 +80,7 @@ public final class ExportFile {
                     isCompressed(bytes) ? new GZIPInputStream(bytes) : bytes,
                     document -> export.add(ZnodeLine.read(document)));
         } catch (EOFException | ZipException | CharacterCodingException e) {
-            int line = export.znodes.isEmpty()
-                    ? 1
-                    : export.znodes.getLast().line();
+            int line = export.znodes.isEmpty() ? 1 : export.znodes.getLast().line();
             String what = e instanceof CharacterCodingException ? NotUtf8Exception.PROBLEM : "is truncated or damaged";
             throw new DocumentException(line, "at or after this line, the file " + what);
         }

@@ -1,6 +1,5 @@
 package io.grove.migration.source;
 
-import java.util.Collections;
 import io.grove.migration.config.ServerConfig;
 import io.grove.migration.config.Voters;
 import io.grove.migration.config.ZooCfg;
@@ -19,6 +18,7 @@ import java.net.Socket;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;

@@ -5,7 +5,6 @@ import io.grove.server.endpoint.NetworkBuffers;
 import io.grove.server.request.Reply.Rejection;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.channel.EventLoop;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 

@@ -2,7 +2,6 @@ package io.grove.server.endpoint.zookeeper;
 
 import static java.util.Map.entry;
 
-import java.util.Collections;
 import com.google.protobuf.ByteString;
 import io.grove.api.internal.text.JsonText;
 import io.grove.replication.Leadership;
@@ -14,6 +13,7 @@ import io.grove.server.config.ZooKeeperSettings;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.http.HttpReply;
 import io.grove.tree.SessionId;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

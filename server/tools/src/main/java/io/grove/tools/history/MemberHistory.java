@@ -177,7 +177,8 @@ public final class MemberHistory implements History, AutoCloseable {
                     .min(Comparator.comparingLong(Mark::index));
             throw new HistoryException(message, first.orElse(null));
         }
-        if (all.getFirst() instanceof GroveException failure && all.stream().allMatch(GroveException.class::isInstance)) {
+        if (all.getFirst() instanceof GroveException failure
+                && all.stream().allMatch(GroveException.class::isInstance)) {
             throw new GroveException(failure.reason(), message);
         }
         throw new FormatException(message);

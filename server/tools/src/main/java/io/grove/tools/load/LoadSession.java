@@ -41,8 +41,7 @@ final class LoadSession {
         for (int i = 0; i < count && pending < window && !stopped; i++) {
             long number = written++;
             pending++;
-            CompletableFuture<?> _ =
-                    send(number).whenComplete((result, failure) -> completed(number, result, failure));
+            CompletableFuture<?> _ = send(number).whenComplete((result, failure) -> completed(number, result, failure));
         }
     }
 

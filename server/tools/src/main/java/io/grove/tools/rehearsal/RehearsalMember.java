@@ -1,6 +1,5 @@
 package io.grove.tools.rehearsal;
 
-import java.net.InetAddress;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Duration;
 import io.grove.api.v1.Closed;
@@ -32,6 +31,7 @@ import io.grpc.TlsServerCredentials;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 

@@ -1,8 +1,8 @@
 package io.grove.deploy.chaos.locks;
 
-import java.util.Collections;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;

@@ -244,8 +244,7 @@ public final class AccessMapping {
     private static AccessRole.Builder toProto(Role role, boolean isComplete) {
         AccessRole.Builder message = AccessRole.newBuilder();
         role.members()
-                .forEach((member, _) ->
-                        message.addMembers(AclMapping.toProto(isComplete ? member : member.masked())));
+                .forEach((member, _) -> message.addMembers(AclMapping.toProto(isComplete ? member : member.masked())));
         role.grants().forEach((path, mask) -> {
             Grant.Builder grant = Grant.newBuilder().setPath(path.value());
             for (Permission permission : Permission.values()) {

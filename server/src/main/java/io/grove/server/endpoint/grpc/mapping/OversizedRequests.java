@@ -52,8 +52,9 @@ public final class OversizedRequests {
         List<ByteString> values =
                 request.getUnknownFields().getField(REJECTION_FIELD).getLengthDelimitedList();
         try {
-            Error error =
-                    values.isEmpty() ? null : Error.parseFrom(values.getFirst().substring(0, length(values.getFirst())));
+            Error error = values.isEmpty()
+                    ? null
+                    : Error.parseFrom(values.getFirst().substring(0, length(values.getFirst())));
             return error == null
                     ? null
                     : new Rejection(RejectionReason.TOO_LARGE, error.getMessage(), error.getMetadataMap(), -1);
