@@ -155,52 +155,36 @@ public final class GroveCore implements Target {
     }
 
     private String one(Result result) {
-        switch (result) {
-            case Result.Failure failure -> {
-                return failure.code().name();
-            }
-            case Result.Created created -> {
-                return "created " + ResponseText.path(created.path()) + ": " + stat(created.stat());
-            }
-            case Result.DataSet set -> {
-                return "set: " + stat(set.stat());
-            }
-            case Result.AclSet set -> {
-                return "set: " + stat(set.stat());
-            }
-            case Result.Deleted _ -> {
-                return "deleted";
-            }
-            case Result.Checked _ -> {
-                return "holds";
-            }
+        return switch (result) {
+            case Result.Failure failure -> failure.code().name();
+            case Result.Created created -> "created " + ResponseText.path(created.path()) + ": " + stat(created.stat());
+            case Result.DataSet set -> "set: " + stat(set.stat());
+            case Result.AclSet set -> "set: " + stat(set.stat());
+            case Result.Deleted _ -> "deleted";
+            case Result.Checked _ -> "holds";
             default -> throw new IllegalArgumentException("no text for " + result);
-        }
+        };
     }
 
     private List<String> read(Step step) {
         Op op = step.op();
         Caller caller = callers.get(step.sender());
-        switch (op) {
+        return switch (op) {
             case Op.MultiRead several -> {
                 List<String> lines = new ArrayList<>();
                 lines.add("results " + several.operations().size());
                 several.operations().forEach(each -> lines.add("- " + partOfSeveral(each, caller)));
-                return List.copyOf(lines);
+                yield List.copyOf(lines);
             }
-            case Op.Tree tree -> {
-                return tree(tree.path(), caller);
-            }
+            case Op.Tree tree -> tree(tree.path(), caller);
             case Op.Ephemerals ephemerals -> {
                 List<String> owned = new ArrayList<>();
                 state.sessions().ephemerals(session(step.sender())).forEach(path -> owned.add(path.value()));
                 owned.removeIf(path -> !path.startsWith(ephemerals.prefix()));
-                return List.of(ResponseText.names(owned));
+                yield List.of(ResponseText.names(owned));
             }
-            default -> {
-                return List.of(readOne(op, caller));
-            }
-        }
+            default -> List.of(readOne(op, caller));
+        };
     }
 
     private String partOfSeveral(Op op, Caller caller) {
@@ -210,25 +194,19 @@ public final class GroveCore implements Target {
     }
 
     private String readOne(Op op, Caller caller) {
-        switch (op) {
-            case Op.Get get -> {
-                return found(get.path(), caller, znode -> ResponseText.data(znode.data()) + " " + stat(znode.stat()));
-            }
-            case Op.Exists exists -> {
-                return found(exists.path(), caller, znode -> stat(znode.stat()));
-            }
-            case Op.Children children -> {
-                return found(children.path(), caller, znode -> names(znode) + " " + stat(znode.stat()));
-            }
-            case Op.Count count -> {
-                return found(count.path(), caller, znode -> Long.toString(znode.descendants()));
-            }
+        return switch (op) {
+            case Op.Get get ->
+                found(get.path(), caller, znode -> ResponseText.data(znode.data()) + " " + stat(znode.stat()));
+            case Op.Exists exists -> found(exists.path(), caller, znode -> stat(znode.stat()));
+            case Op.Children children ->
+                found(children.path(), caller, znode -> names(znode) + " " + stat(znode.stat()));
+            case Op.Count count -> found(count.path(), caller, znode -> Long.toString(znode.descendants()));
             case Op.GetAcl getAcl -> {
                 Znode znode = state.tree().find(GroveOperations.path(getAcl.path()));
-                return znode == null ? ErrorCode.NO_NODE.name() : acl(znode, caller);
+                yield znode == null ? ErrorCode.NO_NODE.name() : acl(znode, caller);
             }
             default -> throw new IllegalArgumentException("no read for " + op);
-        }
+        };
     }
 
     /** READ or ADMIN permission shows the ACL. Without ADMIN, digests are masked. */

@@ -27,22 +27,15 @@ final class GroveOperations {
     private GroveOperations() {}
 
     static Command command(Op op, SessionId sender) {
-        switch (op) {
-            case Op.Multi multi -> {
-                return new Command.Multi(multi.operations().stream()
+        return switch (op) {
+            case Op.Multi multi ->
+                new Command.Multi(multi.operations().stream()
                         .map(each -> operation(each, sender))
                         .toList());
-            }
-            case Op.Close _ -> {
-                return new Command.CloseSession(sender, CloseReason.CLIENT, 0);
-            }
-            case Op.SetAcl set -> {
-                return new Command.SetAcl(path(set.path()), acl(set.acl()), version(set.version()));
-            }
-            default -> {
-                return operation(op, sender);
-            }
-        }
+            case Op.Close _ -> new Command.CloseSession(sender, CloseReason.CLIENT, 0);
+            case Op.SetAcl set -> new Command.SetAcl(path(set.path()), acl(set.acl()), version(set.version()));
+            default -> operation(op, sender);
+        };
     }
 
     static Command quota(Op.SetQuota quota) {
@@ -56,10 +49,10 @@ final class GroveOperations {
     }
 
     private static Command.Operation operation(Op op, SessionId sender) {
-        switch (op) {
+        return switch (op) {
             case Op.Create create -> {
                 CreateMode mode = mode(create.mode());
-                return new Command.Create(
+                yield new Command.Create(
                         create.path(),
                         create.data(),
                         mode,
@@ -69,17 +62,13 @@ final class GroveOperations {
                         IfExists.FAIL,
                         CreateParents.NO);
             }
-            case Op.Delete delete -> {
-                return new Command.Delete(path(delete.path()), Expected.version(version(delete.version())));
-            }
-            case Op.SetData set -> {
-                return new Command.SetData(path(set.path()), set.data(), Expected.version(version(set.version())));
-            }
-            case Op.Check check -> {
-                return new Command.Check(path(check.path()), Expected.version(version(check.version())));
-            }
+            case Op.Delete delete ->
+                new Command.Delete(path(delete.path()), Expected.version(version(delete.version())));
+            case Op.SetData set ->
+                new Command.SetData(path(set.path()), set.data(), Expected.version(version(set.version())));
+            case Op.Check check -> new Command.Check(path(check.path()), Expected.version(version(check.version())));
             default -> throw new IllegalArgumentException("no command for " + op);
-        }
+        };
     }
 
     private static CreateMode mode(org.apache.zookeeper.CreateMode mode) {

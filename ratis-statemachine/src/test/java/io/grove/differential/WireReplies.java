@@ -54,61 +54,42 @@ final class WireReplies {
     }
 
     private String write(Op op, InputArchive body) {
-        switch (op) {
+        return switch (op) {
             case Op.Create _ -> {
                 Create2Response created = read(body, new Create2Response());
-                return created(created.getPath(), created.getStat());
+                yield created(created.getPath(), created.getStat());
             }
-            case Op.Delete _ -> {
-                return "deleted";
-            }
-            case Op.SetData _ -> {
-                return "set: " + stat(read(body, new SetDataResponse()).getStat());
-            }
-            case Op.SetAcl _ -> {
-                return "set: " + stat(read(body, new SetACLResponse()).getStat());
-            }
-            case Op.Close _ -> {
-                return "closed";
-            }
-            default -> {
-                return "holds";
-            }
-        }
+            case Op.Delete _ -> "deleted";
+            case Op.SetData _ ->
+                "set: " + stat(read(body, new SetDataResponse()).getStat());
+            case Op.SetAcl _ -> "set: " + stat(read(body, new SetACLResponse()).getStat());
+            case Op.Close _ -> "closed";
+            default -> "holds";
+        };
     }
 
     private String read(Op op, InputArchive body) {
-        switch (op) {
+        return switch (op) {
             case Op.Get _ -> {
                 GetDataResponse got = read(body, new GetDataResponse());
-                return ResponseText.data(got.getData()) + " " + stat(got.getStat());
+                yield ResponseText.data(got.getData()) + " " + stat(got.getStat());
             }
-            case Op.Exists _ -> {
-                return stat(read(body, new ExistsResponse()).getStat());
-            }
+            case Op.Exists _ -> stat(read(body, new ExistsResponse()).getStat());
             case Op.Children _ -> {
                 GetChildren2Response got = read(body, new GetChildren2Response());
-                return ResponseText.names(got.getChildren()) + " " + stat(got.getStat());
+                yield ResponseText.names(got.getChildren()) + " " + stat(got.getStat());
             }
             case Op.GetAcl _ -> {
                 GetACLResponse got = read(body, new GetACLResponse());
-                return got.getAcl().stream().map(WireReplies::grant).toList() + " " + stat(got.getStat());
+                yield got.getAcl().stream().map(WireReplies::grant).toList() + " " + stat(got.getStat());
             }
-            case Op.Count _ -> {
-                return Integer.toString(
-                        read(body, new GetAllChildrenNumberResponse()).getTotalNumber());
-            }
-            case Op.Ephemerals _ -> {
-                return ResponseText.names(
-                        read(body, new GetEphemeralsResponse()).getEphemerals());
-            }
-            case Op.Watch watch -> {
-                return watched(watch, body);
-            }
-            default -> {
-                return "done";
-            }
-        }
+            case Op.Count _ ->
+                Integer.toString(read(body, new GetAllChildrenNumberResponse()).getTotalNumber());
+            case Op.Ephemerals _ ->
+                ResponseText.names(read(body, new GetEphemeralsResponse()).getEphemerals());
+            case Op.Watch watch -> watched(watch, body);
+            default -> "done";
+        };
     }
 
     /** For a watch that is registered by a read, the reply is the read's result. */
@@ -133,29 +114,15 @@ final class WireReplies {
     }
 
     private String one(OpResult result) {
-        switch (result) {
-            case OpResult.ErrorResult error -> {
-                return error.getErr() == 0 ? "undone" : error(error.getErr());
-            }
-            case OpResult.CreateResult created -> {
-                return created(created.getPath(), created.getStat());
-            }
-            case OpResult.SetDataResult set -> {
-                return "set: " + stat(set.getStat());
-            }
-            case OpResult.DeleteResult _ -> {
-                return "deleted";
-            }
-            case OpResult.GetDataResult got -> {
-                return ResponseText.data(got.getData()) + " " + stat(got.getStat());
-            }
-            case OpResult.GetChildrenResult got -> {
-                return ResponseText.names(got.getChildren());
-            }
-            default -> {
-                return "holds";
-            }
-        }
+        return switch (result) {
+            case OpResult.ErrorResult error -> error.getErr() == 0 ? "undone" : error(error.getErr());
+            case OpResult.CreateResult created -> created(created.getPath(), created.getStat());
+            case OpResult.SetDataResult set -> "set: " + stat(set.getStat());
+            case OpResult.DeleteResult _ -> "deleted";
+            case OpResult.GetDataResult got -> ResponseText.data(got.getData()) + " " + stat(got.getStat());
+            case OpResult.GetChildrenResult got -> ResponseText.names(got.getChildren());
+            default -> "holds";
+        };
     }
 
     private String created(String path, Stat stat) {

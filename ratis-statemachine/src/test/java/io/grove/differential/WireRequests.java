@@ -39,96 +39,52 @@ final class WireRequests {
     }
 
     private static int opcode(Op op) {
-        switch (op) {
-            case Op.Create create -> {
-                return create.mode().isContainer()
+        return switch (op) {
+            case Op.Create create ->
+                create.mode().isContainer()
                         ? OpCode.createContainer
                         : create.mode().isTTL() ? OpCode.createTTL : OpCode.create2;
-            }
-            case Op.Delete _ -> {
-                return OpCode.delete;
-            }
-            case Op.SetData _ -> {
-                return OpCode.setData;
-            }
-            case Op.SetAcl _ -> {
-                return OpCode.setACL;
-            }
-            case Op.Check _ -> {
-                return OpCode.check;
-            }
-            case Op.Multi _ -> {
-                return OpCode.multi;
-            }
-            case Op.MultiRead _ -> {
-                return OpCode.multiRead;
-            }
-            case Op.Close _ -> {
-                return OpCode.closeSession;
-            }
-            case Op.Authenticate _ -> {
-                return OpCode.auth;
-            }
-            default -> {
-                return readOpcode(op);
-            }
-        }
+            case Op.Delete _ -> OpCode.delete;
+            case Op.SetData _ -> OpCode.setData;
+            case Op.SetAcl _ -> OpCode.setACL;
+            case Op.Check _ -> OpCode.check;
+            case Op.Multi _ -> OpCode.multi;
+            case Op.MultiRead _ -> OpCode.multiRead;
+            case Op.Close _ -> OpCode.closeSession;
+            case Op.Authenticate _ -> OpCode.auth;
+            default -> readOpcode(op);
+        };
     }
 
     private static int readOpcode(Op op) {
-        switch (op) {
-            case Op.Get _ -> {
-                return OpCode.getData;
-            }
-            case Op.Exists _ -> {
-                return OpCode.exists;
-            }
-            case Op.Children _ -> {
-                return OpCode.getChildren2;
-            }
-            case Op.GetAcl _ -> {
-                return OpCode.getACL;
-            }
-            case Op.Count _ -> {
-                return OpCode.getAllChildrenNumber;
-            }
-            case Op.Ephemerals _ -> {
-                return OpCode.getEphemerals;
-            }
-            case Op.Unwatch _ -> {
-                return OpCode.removeWatches;
-            }
-            case Op.Watch watch -> {
-                return switch (watch.kind()) {
+        return switch (op) {
+            case Op.Get _ -> OpCode.getData;
+            case Op.Exists _ -> OpCode.exists;
+            case Op.Children _ -> OpCode.getChildren2;
+            case Op.GetAcl _ -> OpCode.getACL;
+            case Op.Count _ -> OpCode.getAllChildrenNumber;
+            case Op.Ephemerals _ -> OpCode.getEphemerals;
+            case Op.Unwatch _ -> OpCode.removeWatches;
+            case Op.Watch watch ->
+                switch (watch.kind()) {
                     case DATA -> OpCode.getData;
                     case EXISTS -> OpCode.exists;
                     case CHILDREN -> OpCode.getChildren2;
                     case PERSISTENT, RECURSIVE -> OpCode.addWatch;
                 };
-            }
             default -> throw new IllegalArgumentException("no request for " + op);
-        }
+        };
     }
 
     private static List<Record> records(Op op) {
-        switch (op) {
-            case Op.Multi multi -> {
-                return several(multi.operations());
-            }
-            case Op.MultiRead multiRead -> {
-                return several(multiRead.operations());
-            }
-            case Op.Close _ -> {
-                return List.of();
-            }
-            case Op.Authenticate auth -> {
-                return List.of(
-                        new AuthPacket(0, auth.scheme(), auth.credential().getBytes(UTF_8)));
-            }
-            default -> {
-                return List.of(op.isWrite() ? write(op) : read(op));
-            }
-        }
+        return switch (op) {
+            case Op.Multi multi -> several(multi.operations());
+            case Op.MultiRead multiRead -> several(multiRead.operations());
+            case Op.Close _ -> List.of();
+            case Op.Authenticate auth ->
+                List.of(new AuthPacket(0, auth.scheme(), auth.credential().getBytes(UTF_8)));
+            default -> List.of(op.isWrite() ? write(op) : read(op));
+        };
     }
 
     private static List<Record> several(List<Op> operations) {
@@ -147,58 +103,34 @@ final class WireRequests {
     }
 
     private static Record write(Op op) {
-        switch (op) {
+        return switch (op) {
             case Op.Create create -> {
                 int flags = create.mode().toFlag();
-                return create.mode().isTTL()
+                yield create.mode().isTTL()
                         ? new CreateTTLRequest(create.path(), create.data(), acl(create.acl()), flags, create.ttlMs())
                         : new CreateRequest(create.path(), create.data(), acl(create.acl()), flags);
             }
-            case Op.Delete delete -> {
-                return new DeleteRequest(delete.path(), delete.version());
-            }
-            case Op.SetData set -> {
-                return new SetDataRequest(set.path(), set.data(), set.version());
-            }
-            case Op.SetAcl set -> {
-                return new SetACLRequest(set.path(), acl(set.acl()), set.version());
-            }
-            case Op.Check check -> {
-                return new CheckVersionRequest(check.path(), check.version());
-            }
+            case Op.Delete delete -> new DeleteRequest(delete.path(), delete.version());
+            case Op.SetData set -> new SetDataRequest(set.path(), set.data(), set.version());
+            case Op.SetAcl set -> new SetACLRequest(set.path(), acl(set.acl()), set.version());
+            case Op.Check check -> new CheckVersionRequest(check.path(), check.version());
             default -> throw new IllegalArgumentException("no request for " + op);
-        }
+        };
     }
 
     private static Record read(Op op) {
-        switch (op) {
-            case Op.Get get -> {
-                return new GetDataRequest(get.path(), false);
-            }
-            case Op.Exists exists -> {
-                return new ExistsRequest(exists.path(), false);
-            }
-            case Op.Children children -> {
-                return new GetChildren2Request(children.path(), false);
-            }
-            case Op.GetAcl getAcl -> {
-                return new GetACLRequest(getAcl.path());
-            }
-            case Op.Count count -> {
-                return new GetAllChildrenNumberRequest(count.path());
-            }
-            case Op.Ephemerals ephemerals -> {
-                return new GetEphemeralsRequest(ephemerals.prefix());
-            }
-            case Op.Unwatch unwatch -> {
-                return new RemoveWatchesRequest(
-                        unwatch.path(), type(unwatch.kind()).getIntValue());
-            }
-            case Op.Watch watch -> {
-                return watch(watch);
-            }
+        return switch (op) {
+            case Op.Get get -> new GetDataRequest(get.path(), false);
+            case Op.Exists exists -> new ExistsRequest(exists.path(), false);
+            case Op.Children children -> new GetChildren2Request(children.path(), false);
+            case Op.GetAcl getAcl -> new GetACLRequest(getAcl.path());
+            case Op.Count count -> new GetAllChildrenNumberRequest(count.path());
+            case Op.Ephemerals ephemerals -> new GetEphemeralsRequest(ephemerals.prefix());
+            case Op.Unwatch unwatch ->
+                new RemoveWatchesRequest(unwatch.path(), type(unwatch.kind()).getIntValue());
+            case Op.Watch watch -> watch(watch);
             default -> throw new IllegalArgumentException("no request for " + op);
-        }
+        };
     }
 
     private static Record watch(Op.Watch watch) {

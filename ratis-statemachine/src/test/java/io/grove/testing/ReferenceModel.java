@@ -199,37 +199,33 @@ public final class ReferenceModel {
 
     /** Performs a check or read, which is allowed only in a multi; returns null if the operation is a write. */
     private @Nullable Result withinMulti(Command.Operation operation) throws Rejected {
-        switch (operation) {
+        return switch (operation) {
             case Command.Check check -> {
                 Node node = readable(check.path().value());
                 requireMet(node, check.expected(), check.path().value());
-                return new Result.Checked();
+                yield new Result.Checked();
             }
             case Command.CheckNotExists check -> {
                 if (nodes.containsKey(check.path().value())) {
                     readable(check.path().value());
                     throw new Rejected(ErrorCode.NODE_EXISTS, check.path().value());
                 }
-                return new Result.Checked();
+                yield new Result.Checked();
             }
             case Command.ReadStat read -> {
                 boolean exists = nodes.containsKey(read.path().value());
                 Result result = new Result.StatRead(
                         exists ? readable(read.path().value()).stat() : null);
-                return countRead(read.path().value(), 0, result);
+                yield countRead(read.path().value(), 0, result);
             }
             case Command.ReadData read -> {
                 Node node = readable(read.path().value());
-                return countRead(
+                yield countRead(
                         read.path().value(), length(node.data()), new Result.DataRead(node.data(), node.stat()));
             }
-            case Command.ReadChildren read -> {
-                return children(read);
-            }
-            default -> {
-                return null;
-            }
-        }
+            case Command.ReadChildren read -> children(read);
+            default -> null;
+        };
     }
 
     private Result children(Command.ReadChildren read) throws Rejected {

@@ -28,50 +28,28 @@ public final class ScenarioText {
     }
 
     String result(Result result) {
-        switch (result) {
-            case Result.Created created -> {
-                return created(created);
-            }
-            case Result.DataSet set -> {
-                return "set to version " + set.stat().version();
-            }
-            case Result.Added added -> {
-                return "sum " + added.value() + " at version " + added.stat().version();
-            }
-            case Result.Deleted _ -> {
-                return "deleted";
-            }
-            case Result.TreeDeleted deleted -> {
-                return "deleted " + deleted.count() + " znodes";
-            }
-            case Result.AclSet set -> {
-                return "set to aversion " + set.stat().aversion();
-            }
-            case Result.Accepted _ -> {
-                return "quota set";
-            }
-            case Result.Checked _ -> {
-                return "holds";
-            }
-            case Result.SessionAttached attached -> {
-                return "session " + names.apply(attached.sessionId()) + " epoch=" + attached.attachEpoch() + " timeout="
+        return switch (result) {
+            case Result.Created created -> created(created);
+            case Result.DataSet set -> "set to version " + set.stat().version();
+            case Result.Added added ->
+                "sum " + added.value() + " at version " + added.stat().version();
+            case Result.Deleted _ -> "deleted";
+            case Result.TreeDeleted deleted -> "deleted " + deleted.count() + " znodes";
+            case Result.AclSet set -> "set to aversion " + set.stat().aversion();
+            case Result.Accepted _ -> "quota set";
+            case Result.Checked _ -> "holds";
+            case Result.SessionAttached attached ->
+                "session " + names.apply(attached.sessionId()) + " epoch=" + attached.attachEpoch() + " timeout="
                         + attached.timeoutMs() + "ms last-write=" + attached.lastWriteNumber();
-            }
-            case Result.Done _ -> {
-                return "done";
-            }
-            case Result.Failure failure -> {
-                return failure.code()
+            case Result.Done _ -> "done";
+            case Result.Failure failure ->
+                failure.code()
                         + (failure.path().isEmpty() ? "" : " " + quotedIfOdd(failure.path()))
                         + (failure.failedOperation() < 0 ? "" : " at operation " + failure.failedOperation());
-            }
-            case Result.Committed committed -> {
-                return "committed " + committed.results().size();
-            }
-            default -> {
-                return read(result);
-            }
-        }
+            case Result.Committed committed ->
+                "committed " + committed.results().size();
+            default -> read(result);
+        };
     }
 
     private static String created(Result.Created created) {
@@ -85,20 +63,15 @@ public final class ScenarioText {
     }
 
     private static String read(Result result) {
-        switch (result) {
-            case Result.StatRead read -> {
-                return read.stat() == null
-                        ? "no znode"
-                        : "version " + read.stat().version();
-            }
-            case Result.DataRead read -> {
-                return data(read.data()) + " of version " + read.stat().version();
-            }
-            case Result.ChildrenRead read -> {
-                return read.names() + " of cversion " + read.stat().cversion();
-            }
+        return switch (result) {
+            case Result.StatRead read ->
+                read.stat() == null ? "no znode" : "version " + read.stat().version();
+            case Result.DataRead read ->
+                data(read.data()) + " of version " + read.stat().version();
+            case Result.ChildrenRead read ->
+                read.names() + " of cversion " + read.stat().cversion();
             default -> throw new IllegalStateException("no text for " + result);
-        }
+        };
     }
 
     static String change(Change change) {

@@ -51,6 +51,7 @@ public final class GroupMembership {
      * @param name the name of the member, without {@code /}
      * @param data what others can read about the member
      */
+    @SuppressWarnings("NullAway") // A future of Void completes with null.
     public CompletableFuture<Void> join(String name, byte[] data) {
         CompletableFuture<Void> joined = RecipePaths.ifName(
                 name, () -> new NamedEphemeral(client, RecipePaths.prefix(path) + name).create(data, created -> null));

@@ -47,7 +47,7 @@ final class NamedEphemeral {
      * Creates the znode, after waiting for another session's znode to expire if necessary. If the caller completes or
      * cancels the future, the wait ends and no znode is left behind.
      */
-    <T extends @Nullable Object> CompletableFuture<T> create(byte @Nullable [] data, Function<Created, T> value) {
+    <T> CompletableFuture<T> create(byte @Nullable [] data, Function<Created, T> value) {
         byte[] copy = data == null ? null : data.clone();
         CompletableFuture<T> result = new CompletableFuture<>();
         CompletableFuture<Void> stop = new CompletableFuture<>();

@@ -30,46 +30,34 @@ final class MemberRequests {
 
     static Request.Builder request(Op op) {
         Request.Builder request = Request.newBuilder();
-        switch (op) {
-            case Op.Create create -> {
-                return request.setCreate(create(create));
-            }
-            case Op.Delete delete -> {
-                return request.setDelete(delete(delete));
-            }
-            case Op.SetData set -> {
-                return request.setSet(set(set));
-            }
+        return switch (op) {
+            case Op.Create create -> request.setCreate(create(create));
+            case Op.Delete delete -> request.setDelete(delete(delete));
+            case Op.SetData set -> request.setSet(set(set));
             case Op.SetAcl set -> {
                 SetAclRequest.Builder setting =
                         SetAclRequest.newBuilder().setPath(set.path()).setAcl(acl(set.acl()));
-                return request.setSetAcl(isAny(set.version()) ? setting : setting.setExpectedAversion(set.version()));
+                yield request.setSetAcl(isAny(set.version()) ? setting : setting.setExpectedAversion(set.version()));
             }
-            case Op.Authenticate authenticate -> {
-                return request.setAuthenticate(AuthenticateRequest.newBuilder()
+            case Op.Authenticate authenticate ->
+                request.setAuthenticate(AuthenticateRequest.newBuilder()
                         .setScheme(authenticate.scheme())
                         .setCredential(ByteString.copyFromUtf8(authenticate.credential())));
-            }
             case Op.Multi multi -> {
                 CommitRequest.Builder commit = CommitRequest.newBuilder();
                 multi.operations().forEach(each -> commit.addOperations(operation(each)));
-                return request.setCommit(commit);
+                yield request.setCommit(commit);
             }
-            case Op.Check check -> {
+            case Op.Check check ->
                 // There is no check request; the closest is a commit with a single check.
-                return request.setCommit(CommitRequest.newBuilder().addOperations(operation(check)));
-            }
-            case Op.Get get -> {
-                return request.setGet(GetRequest.newBuilder().setPath(get.path()));
-            }
-            case Op.Exists exists -> {
-                return request.setExists(ExistsRequest.newBuilder().setPath(exists.path()));
-            }
-            case Op.Children children -> {
-                return request.setListChildren(ListChildrenRequest.newBuilder().setPath(children.path()));
-            }
+                request.setCommit(CommitRequest.newBuilder().addOperations(operation(check)));
+            case Op.Get get -> request.setGet(GetRequest.newBuilder().setPath(get.path()));
+            case Op.Exists exists ->
+                request.setExists(ExistsRequest.newBuilder().setPath(exists.path()));
+            case Op.Children children ->
+                request.setListChildren(ListChildrenRequest.newBuilder().setPath(children.path()));
             default -> throw new IllegalArgumentException("no request for " + op);
-        }
+        };
     }
 
     static Request.Builder watch(Op.Watch watch, long id) {
@@ -96,23 +84,17 @@ final class MemberRequests {
 
     private static CommitOperation.Builder operation(Op op) {
         CommitOperation.Builder operation = CommitOperation.newBuilder();
-        switch (op) {
-            case Op.Create create -> {
-                return operation.setCreate(create(create));
-            }
-            case Op.Delete delete -> {
-                return operation.setDelete(delete(delete));
-            }
-            case Op.SetData set -> {
-                return operation.setSet(set(set));
-            }
+        return switch (op) {
+            case Op.Create create -> operation.setCreate(create(create));
+            case Op.Delete delete -> operation.setDelete(delete(delete));
+            case Op.SetData set -> operation.setSet(set(set));
             case Op.Check check -> {
                 CheckRequest.Builder request = CheckRequest.newBuilder().setPath(check.path());
-                return operation.setCheck(
+                yield operation.setCheck(
                         isAny(check.version()) ? request : request.setExpectedVersion(check.version()));
             }
             default -> throw new IllegalArgumentException("no operation for " + op);
-        }
+        };
     }
 
     private static CreateRequest create(Op.Create create) {
