@@ -114,7 +114,7 @@ class ResignationSimulationTest {
         private final List<RaftPeerId> ids;
         private final RaftConfiguration members;
         private final CommitStall stall = new CommitStall();
-        private final Map<CompletableFuture<Boolean>, Long> trialEndsMs = new IdentityHashMap<>();
+        private final IdentityHashMap<CompletableFuture<Boolean>, Long> trialEndsMs = new IdentityHashMap<>();
         private final SuccessorSearch search = new SuccessorSearch(this::trialElection);
         private long nowMs;
         private long commitIndex;

@@ -29,12 +29,12 @@ class RatisVersionTest {
     void firstVersionOnClassPathIsCheckedForEachArtifact() throws IOException {
         URL tested = jar("tested.jar", shaded(RatisVersion.TESTED));
         for (RatisVersion.Artifact artifact : RatisVersion.ARTIFACTS) {
-            URL other = jar(artifact.name() + ".jar", files(artifact, "3.3.1"));
+            URL other = jar(artifact.name() + ".jar", files(artifact, "3.3.0"));
 
             assertThat(objection(tested, other)).isEmpty();
             assertThat(objection(other, tested))
                     .contains("Grove runs only with Apache Ratis 3.3.1, but " + artifact.name()
-                            + " 3.3.1 is loaded from jar:" + other + "!/");
+                            + " 3.3.0 is loaded from jar:" + other + "!/");
         }
     }
 

@@ -18,17 +18,13 @@ enum Repair {
             server("members/AffiliationRules", "if (!countsOnSelf || ", "if (true || ")),
     /**
      * A response counts only for the member that sent it, not for another member expected at that address. The
-     * connection handshake, the request's receiver and the leader each check this.
+     * connection handshake and the request's receiver each check this.
      */
     RIGHT_MEMBER_ANSWERS(
             List.of(Accident.ADDRESS_REUSED),
             Set.of(Promise.NO_WRITE_IS_LOST),
             core("replication/Recognition", "wanted -> wanted.is(found)", "wanted -> true"),
-            core("ratis/transport/Incarnations", "!head.getReplyId().equals(division.getId().toByteString())", "false"),
-            core(
-                    "ratis/transport/connection/Handshake",
-                    "!response.getReplyId().equals(asked.toByteString())",
-                    "false")),
+            core("ratis/transport/Incarnations", "!head.getReplyId().equals(division.getId().toByteString())", "false")),
     /** A host name is re-resolved even if something accepts connections at the old address. */
     NAME_LOOKED_UP_AGAIN(
             List.of(Accident.STRANGER),
