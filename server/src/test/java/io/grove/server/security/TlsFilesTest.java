@@ -58,6 +58,15 @@ class TlsFilesTest {
         assertThat(files.read()).isEqualTo(before);
     }
 
+    @Test
+    void readsConcatenatedFilesThatEachHaveAByteOrderMark() throws Exception {
+        TlsMaterial before = files.read();
+        String both = "\uFEFF" + Files.readString(files.certificate()) + "\uFEFF" + Files.readString(files.key());
+        Files.writeString(files.key(), both);
+
+        assertThat(files.read()).isEqualTo(before);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"UTF-16", "UTF-16LE", "UTF-16BE", "ISO-8859-1"})
     void rejectsPemInAnotherEncoding(String encoding) throws Exception {

@@ -44,7 +44,8 @@ record Content(Path file, byte[] bytes, @Nullable String text, List<PemObject> b
         } catch (IOException _) {
             return new Content(file, bytes, null, derBlock(bytes));
         }
-        return new Content(file, bytes, text, pemBlocks(file, text));
+        // After `cat` of several files, each part can begin with a byte order mark.
+        return new Content(file, bytes, text, pemBlocks(file, text.replace("\uFEFF", "")));
     }
 
     static byte[] bytesOf(Path file) throws PemException {

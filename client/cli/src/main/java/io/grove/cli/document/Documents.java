@@ -42,7 +42,8 @@ public final class Documents {
             if (!isNamedYaml && LIKE_JSON.matcher(text).lookingAt()) {
                 JsonDocuments.read(new StringReader(text), documents::add);
             } else {
-                YamlDocuments.read(new StringReader(text), documents::add);
+                // After `cat` of several files, each part can begin with a byte order mark.
+                YamlDocuments.read(new StringReader(text.replace("\n\uFEFF", "\n")), documents::add);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -63,6 +63,7 @@ class DescriptionTest {
             "/a: {<<: x}", "requires a mapping",
             "/a: {<<: {}, <<: {}}", "<< occurs twice",
             "/a: 1\n---\n/a: 2", "line 3: /a is described twice, also on line 1",
+            "/a: 1\n\uFEFF---\n/a: 2", "line 3: /a is described twice, also on line 1",
             "/a: &x 1\n---\n/b: *x", "line 3: invalid YAML: found undefined alias x",
             "/a: &a {b: *a}", "the alias *a",
             "/a: &a {<<: *a}", "the alias *a",
