@@ -7,6 +7,10 @@ import java.util.Optional;
 
 /** The user's time zone. */
 final class LocalZone {
+    /** Names in the time zone database that Java knows only as abbreviations. */
+    private static final Map<String, String> LINKS =
+            Map.of("EST", "America/Panama", "MST", "America/Phoenix", "HST", "Pacific/Honolulu");
+
     private LocalZone() {}
 
     /**
@@ -23,7 +27,7 @@ final class LocalZone {
         if (name.isEmpty()) {
             return ZoneOffset.UTC;
         }
-        return named(name)
+        return named(LINKS.getOrDefault(name, name))
                 .orElseThrow(() -> new IllegalArgumentException("TZ=" + variable
                         + " is not a time zone name such as Europe/Paris, so change TZ or give an offset"));
     }

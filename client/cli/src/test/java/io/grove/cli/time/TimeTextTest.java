@@ -79,6 +79,7 @@ class TimeTextTest {
         Map.of("Etc/GMT+2", "14:00", "", "12:00", "UTC", "12:00", ":Europe/Paris", "10:00", "EST5EDT", "16:00")
                 .forEach((zone, utc) ->
                         assertThat(read(zone, "2026-07-01 12:00")).as(zone).isEqualTo("2026-07-01T" + utc + ":00Z"));
+        assertThat(read("EST", "2026-07-01 12:00")).isEqualTo("2026-07-01T17:00:00Z");
     }
 
     @ParameterizedTest
