@@ -29,7 +29,6 @@ import org.slf4j.LoggerFactory;
  * a second. That thread must never wait for the disk.
  */
 final class StepDownMonitor {
-    // Operators know the logger by this name.
     private static final Logger LOG = LoggerFactory.getLogger(StepDownMonitor.class);
 
     private final RaftServer.Division division;

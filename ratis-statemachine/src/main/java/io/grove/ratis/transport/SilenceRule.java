@@ -15,7 +15,6 @@ import org.slf4j.LoggerFactory;
  * the size of a transfer and the speed of the link do not matter. {@link SilenceTimer} applies the rule. Thread-safe.
  */
 public final class SilenceRule {
-    // Operators know the logger by this name.
     private static final Logger LOG = LoggerFactory.getLogger(SilenceRule.class);
 
     private static final long WARNING_INTERVAL_MS = 10_000;

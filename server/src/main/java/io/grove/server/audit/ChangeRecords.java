@@ -96,7 +96,8 @@ public record ChangeRecords(String member) {
             }
             case Command.RaiseFeatureLevel(int level) -> {
                 String detail = "level " + level;
-                // Only a client's request is recorded; the ensemble itself raises the feature level only at bootstrap.
+                // Only a client's request is recorded. The leader itself raises the level only at bootstrap, or to
+                // the baseline.
                 yield client.isService() ? List.of() : records(applied, client, operation, List.of(), detail);
             }
             case Command.OpenSession _, Command.AttachSession _ -> withChangedPaths(applied, client, operation, "");

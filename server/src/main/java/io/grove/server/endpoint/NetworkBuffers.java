@@ -34,7 +34,6 @@ public record NetworkBuffers(
         ConnectionLimit connections,
         ServerMeters meters,
         Map<EventLoop, LongSupplier> clocks) {
-    // Operators know the logger by this name.
     private static final Logger LOG = LoggerFactory.getLogger(NetworkBuffers.class);
 
     private static final long BYTES_MIN = 32 << 20;

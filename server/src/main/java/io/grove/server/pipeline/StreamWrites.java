@@ -184,7 +184,7 @@ final class StreamWrites {
 
     /**
      * The error for a write that was logged as a no-op, because a member with stricter limits or a tenant's limit
-     * rejected it. The reason is not OVERLOADED, after which older libraries would resend the write forever.
+     * rejected it. The reason is not OVERLOADED, after which a client may resend the write forever.
      */
     private static Reply.Rejection rejectedBefore(Bill bill) {
         String text = "the write was rejected when it was first sent";

@@ -12,8 +12,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code grove complete}: called by the {@code grove completion} scripts to complete paths and contexts; scripts of
- * earlier releases call it at every Tab. Prints one candidate per line: quoted for bash, otherwise prefixed with
+ * {@code grove complete}: called by the {@code grove completion} scripts to complete paths and contexts.
+ * Prints one candidate per line: quoted for bash, otherwise prefixed with
  * {@code =} (finished) or {@code +}.
  */
 @Command(name = "complete", hidden = true, description = "Used by the scripts of 'grove completion'.")

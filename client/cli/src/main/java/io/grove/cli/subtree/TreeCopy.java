@@ -162,7 +162,7 @@ public final class TreeCopy {
         };
     }
 
-    /** What a copy at this path lacks or changes, besides zxids, times, and versions before feature level 2. */
+    /** What a copy at this path lacks or changes, besides zxids and times. */
     public List<String> lossesAt(String to) {
         Losses losses = new Losses()
                 .add("ephemerals are left out", ephemerals())

@@ -15,8 +15,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Moves a subtree atomically. The destination must not exist. The move is rejected if another client changes"
                     + " the subtree concurrently.",
-            "ACLs, versions and sequence numbers are kept. Below feature level 2, versions restart, and a parent that"
-                    + " must skip many sequence numbers appears before the rest.",
+            "ACLs, versions and sequence numbers are kept.",
             "The znodes get new zxids, and their TTLs restart. Quotas and watches stay at the old path. If the command"
                     + " is interrupted, repeat it."
         })

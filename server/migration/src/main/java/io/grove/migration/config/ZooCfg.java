@@ -33,7 +33,7 @@ public record ZooCfg(Path file, Map<String, String> settings) {
             String text = new String(in.readNBytes(BYTES_MAX), StandardCharsets.ISO_8859_1);
             if (text.contains("\0")) {
                 throw new IOException(file + " is not a ZooKeeper configuration: it is binary, or it is in UTF-16;"
-                        + " save it as UTF-8");
+                        + " save it as ASCII or ISO-8859-1");
             }
             return parse(file, text.replaceFirst("^\\xEF\\xBB\\xBF", ""));
         }
