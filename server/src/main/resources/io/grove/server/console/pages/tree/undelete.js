@@ -9,7 +9,7 @@ import { editing, mayEdit, self, useMayObserve } from "../../base/self.js";
 import { useStore } from "../../base/store.js";
 import { bytes, counted, parentOf, visible } from "../../base/text.js";
 import { Actions, Dialog } from "../../parts/dialog.js";
-import { Command, Loading, Moment, Notice, Problem } from "../../parts/small.js";
+import { Command, Loading, Moment, Problem } from "../../parts/small.js";
 import { whoOf } from "../audit.js";
 import { deletionOf, historyCommand, isBeyondHistory } from "./records.js";
 
