@@ -85,7 +85,7 @@ public final class History {
         int sent = 0;
         while (continues.test(sent)) {
             room.acquireUninterruptibly();
-            var unused = request.apply(sent++).whenComplete((answer, failure) -> {
+            var _ = request.apply(sent++).whenComplete((answer, failure) -> {
                 if (failure != null) {
                     System.err.println("a request has failed: " + failure);
                     System.exit(1);

@@ -271,7 +271,7 @@ public final class Policy {
             new Runnable() {
                 @Override
                 public void run() {
-                    var unused = request.apply(client, path).whenComplete((answer, failure) -> {
+                    var _ = request.apply(client, path).whenComplete((answer, failure) -> {
                         exitAt(failure);
                         done.increment();
                         (System.nanoTime() < end ? this : (Runnable) ended::countDown).run();
@@ -348,7 +348,7 @@ public final class Policy {
         for (int i = 0; i < sessions; i++) {
             turns.acquire();
             GroveClient client = Grove.connect(at(caller, ids.get(i % ids.size())));
-            var unused = client.get(READ_BY_ALL, ReadOptions.session())
+            var _ = client.get(READ_BY_ALL, ReadOptions.session())
                     .thenCompose(znode -> client.closeAsync())
                     .whenComplete((closed, failure) -> {
                         exitAt(failure);
@@ -389,7 +389,7 @@ public final class Policy {
         for (ClientConfig caller : callers) {
             turns.acquire();
             GroveClient client = Grove.connect(at(caller, follower));
-            var unused = readAgain(client).whenComplete((back, failure) -> {
+            var _ = readAgain(client).whenComplete((back, failure) -> {
                 if (failure == null) {
                     returns.add(System.nanoTime());
                 } else {

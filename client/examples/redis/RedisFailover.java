@@ -65,7 +65,7 @@ public final class RedisFailover {
             for (int i = 0; i < 3; i++) {
                 agents.add(new Agent(config, i == 0 ? 0 : agents.get(0).server.port));
             }
-            var unused = observer.scheduleWithFixedDelay(
+            var _ = observer.scheduleWithFixedDelay(
                     () -> most.accumulateAndGet(primaries(agents), Math::max), 0, 20, MILLIS);
 
             Server first = next(primaries, agents);
@@ -153,7 +153,7 @@ public final class RedisFailover {
             client = Grove.connect(config);
             servers = new GroupMembership(client, SERVERS);
             servers.join(String.valueOf(server.port), new byte[0]).get(30, TimeUnit.SECONDS);
-            var unused = new LeaderElection(
+            var _ = new LeaderElection(
                             client, "/redis/leader", String.valueOf(server.port).getBytes(UTF_8))
                     .campaign()
                     .whenComplete(this::campaignEnded);
@@ -199,7 +199,7 @@ public final class RedisFailover {
                     return; // Never promote a sole survivor: a dead server may have confirmed writes that it lacks.
                 }
                 primary = alive.stream()
-                        .max(Comparator.comparing(RedisFailover::offset))
+                        .max(Comparator.comparingInt(RedisFailover::offset))
                         .orElseThrow();
                 promote(path, primary);
             }

@@ -43,7 +43,7 @@ public final class Workers {
     private static void work(ClientConfig config, String name) throws Exception {
         try (LastingClient grove = new LastingClient(() -> Grove.connect(config))) {
             grove.onSession(client -> {
-                var unused = new GroupMembership(client, GROUP).join(name, name.getBytes(UTF_8));
+                var _ = new GroupMembership(client, GROUP).join(name, name.getBytes(UTF_8));
             });
             while (System.in.read() >= 0) {
                 // The work would be here.

@@ -409,7 +409,7 @@ public final class MoveCheck {
     }
 
     private synchronized int port(String name) {
-        return ports.computeIfAbsent(name, unused -> FreePorts.next());
+        return ports.computeIfAbsent(name, _ -> FreePorts.next());
     }
 
     private void await(String what, Callable<Boolean> condition) throws Exception {

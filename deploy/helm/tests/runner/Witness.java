@@ -49,7 +49,7 @@ final class Witness {
         var timer = Executors.newScheduledThreadPool(args.length);
         for (String arg : args) {
             String[] parts = arg.split("=", 2);
-            var unused = timer.scheduleWithFixedDelay(
+            var _ = timer.scheduleWithFixedDelay(
                     new Witness(parts[0], parts[1])::write, 0, INTERVAL_MS, TimeUnit.MILLISECONDS);
         }
     }

@@ -132,7 +132,7 @@ class DoctorCertificatesTest {
     @Test
     void doesNotChangeTheAnswerToStop() throws Exception {
         use(valid("admin", 300).buildIssuedBy(authority));
-        int usual = doctor("--stop", "m1", "--allow-unchecked");
+        int usual = doctor("--stop", "m1");
         assertThat(usual).as(out).isZero();
 
         use(valid("admin", 1).buildIssuedBy(authority));

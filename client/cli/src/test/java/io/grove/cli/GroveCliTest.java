@@ -242,8 +242,8 @@ class GroveCliTest {
         assertThat(out().replaceAll("127\\.0\\.0\\.1:\\d+", "ADDRESS").replaceAll(" +", " "))
                 .matches("""
                     MEMBER ADDRESS ROLE TERM ZXID DIGEST ZNODES SESSIONS STREAMS VERSION LEVEL COMMIT HISTORY
-                    m1 ADDRESS leader 1 (\\d+) ([0-9a-f]{16}) 4 0 0 fake - - -
-                    m2 ADDRESS follower 1 \\1 \\2 4 0 0 fake - - -
+                    m1 ADDRESS leader 1 (\\d+) ([0-9a-f]{16}) 4 0 0 fake 2 - -
+                    m2 ADDRESS follower 1 \\1 \\2 4 0 0 fake 2 - -
                     m3 ADDRESS unreachable - - - - - - - - - -
                     """);
         assertThat(run("status", "--json")).isEqualTo(5);

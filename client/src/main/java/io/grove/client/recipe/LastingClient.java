@@ -56,8 +56,9 @@ public final class LastingClient implements AutoCloseable {
      * Whether {@code client} is still the current client. A client that was closed while it was current is never
      * replaced.
      */
+    @SuppressWarnings("ReferenceEquality") // A client may be a proxy, whose equals compares its target.
     boolean isLast(GroveClient client) {
-        return client().equals(client);
+        return client() == client;
     }
 
     /**
@@ -93,9 +94,10 @@ public final class LastingClient implements AutoCloseable {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // A client may be a proxy, whose equals compares its target.
     private void renew(GroveClient expired) {
         synchronized (this) {
-            if (isClosed || isRenewing || !expired.equals(current)) {
+            if (isClosed || isRenewing || current != expired) {
                 return;
             }
             isRenewing = true;

@@ -8,6 +8,7 @@ import io.grove.api.v1.Error;
 import io.grove.api.v1.ErrorReason;
 import io.grove.api.v1.GetStatusResponse;
 import io.grove.api.v1.Member;
+import io.grove.api.v1.MemberChecks;
 import io.grove.api.v1.OpenPort;
 import io.grove.api.v1.Opened;
 import io.grove.api.v1.Request;
@@ -177,6 +178,9 @@ public final class FakeEnsemble {
                 .setConnections(streams.size())
                 .setProcessCpuTime(com.google.protobuf.Duration.newBuilder().setSeconds(1))
                 .setVersion("fake")
+                .setFeatureLevel(2)
+                .setKnownFeatureLevel(2)
+                .setChecks(MemberChecks.newBuilder().setDataVerified(true))
                 .addOpenPorts(openPort("peer", 9091, "none"))
                 .addOpenPorts(openPort("admin", 9290, "read-only"))
                 .addOpenPorts(openPort("client", 9090, "loopback"))

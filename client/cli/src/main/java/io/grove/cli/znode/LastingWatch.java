@@ -151,8 +151,9 @@ final class LastingWatch implements AutoCloseable {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // The first client belongs to the command.
     public void close() {
-        if (client.equals(first)) {
+        if (client == first) {
             var _ = first.removeWatches(target.path(), part);
         } else {
             client.close();

@@ -54,8 +54,8 @@ record LeaderOnlyMethod(String bean, Class<?> type, Method method, String electi
                     if (singleton != null && !(singleton instanceof FactoryBean)) {
                         return of(name, singleton).stream();
                     }
-                    return Optional.ofNullable(beans.getType(name, false)).stream()
-                            .flatMap(type -> ofType(name, type).stream());
+                    Class<?> type = beans.getType(name, false);
+                    return type == null ? Stream.empty() : ofType(name, type).stream();
                 })
                 .toList();
     }
