@@ -78,7 +78,8 @@
     <!-- The newest WebJar without CVE-2026-22028, which affects 10.26.5 to 10.28.1. -->
     <preact.version>10.26.4</preact.version>
     <protobuf.version>4.37.1</protobuf.version>
-    <!-- The protobuf that the latest Spring Boot imposes on applications. It rejects code from a newer protoc. -->
+    <!-- The protobuf that the latest Spring Boot imposes on applications. Code that is generated for a newer version, or
+         compiled against it, does not run there. So the modules with generated code also set protobuf.version to this. -->
     <protoc.version>4.36.2</protoc.version>
     <!-- Grove corrects bugs of exactly this version: docs/internals/ratis.md. -->
     <ratis.version>3.3.1</ratis.version>

@@ -14,6 +14,11 @@
   <name>Grove :: api</name>
   <description>The public protocol: protobuf messages and gRPC stubs. Below io.grove.api.internal, rules that members and clients share.</description>
 
+  <properties>
+    <!-- For the generated code: see protoc.version in the root POM. -->
+    <protobuf.version>${protoc.version}</protobuf.version>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.google.protobuf</groupId>

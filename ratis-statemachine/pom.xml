@@ -14,6 +14,11 @@
   <name>Grove :: ratis-statemachine</name>
   <description>The pure coordination machine, its log and snapshot formats, and the one package that knows Ratis.</description>
 
+  <properties>
+    <!-- For the generated code: see protoc.version in the root POM. -->
+    <protobuf.version>${protoc.version}</protobuf.version>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.google.protobuf</groupId>

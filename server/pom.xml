@@ -14,6 +14,11 @@
   <name>Grove :: server</name>
   <description>A member of the ensemble: endpoints, request pipeline, watches, sessions, administration.</description>
 
+  <properties>
+    <!-- For the generated code: see protoc.version in the root POM. -->
+    <protobuf.version>${protoc.version}</protobuf.version>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.grove</groupId>
