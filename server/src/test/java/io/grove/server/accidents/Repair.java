@@ -24,7 +24,10 @@ enum Repair {
             List.of(Accident.ADDRESS_REUSED),
             Set.of(Promise.NO_WRITE_IS_LOST),
             core("replication/Recognition", "wanted -> wanted.is(found)", "wanted -> true"),
-            core("ratis/transport/Incarnations", "!head.getReplyId().equals(division.getId().toByteString())", "false")),
+            core(
+                    "ratis/transport/Incarnations",
+                    "!head.getReplyId().equals(division.getId().toByteString())",
+                    "false")),
     /** A host name is re-resolved even if something accepts connections at the old address. */
     NAME_LOOKED_UP_AGAIN(
             List.of(Accident.STRANGER),
