@@ -199,7 +199,7 @@ public final class RedisFailover {
                     return; // Never promote a sole survivor: a dead server may have confirmed writes that it lacks.
                 }
                 primary = alive.stream()
-                        .max(Comparator.comparingInt(RedisFailover::offset))
+                        .max(Comparator.comparingLong(RedisFailover::offset))
                         .orElseThrow();
                 promote(path, primary);
             }
