@@ -17,7 +17,7 @@
     <dependency>
       <groupId>org.apache.zookeeper</groupId>
       <artifactId>zookeeper</artifactId>
-      <version>3.9.6</version>
+      <version>3.9.7</version>
       <exclusions>
         <exclusion>
           <groupId>ch.qos.logback</groupId>

@@ -116,7 +116,11 @@ final class MigrationTest {
                         "count=-1,bytes=-1=;byteHardLimit=-1;countHardLimit=100".getBytes(UTF_8),
                         Ids.OPEN_ACL_UNSAFE,
                         CreateMode.PERSISTENT);
-                create(client, "/zookeeper/quota/app/zookeeper_stats", CreateMode.PERSISTENT);
+                client.create(
+                        "/zookeeper/quota/app/zookeeper_stats",
+                        "count=0,bytes=0".getBytes(UTF_8),
+                        Ids.OPEN_ACL_UNSAFE,
+                        CreateMode.PERSISTENT);
             });
         }
     }
