@@ -406,7 +406,9 @@ final class MigrationTest {
 
         assertThat(backup).isNotEmptyFile();
         Files.delete(backup);
-        rejected("names no dataDir", files("snapshot.").get(0).toString());
+        rejected("it is binary", files("snapshot.").getFirst().toString());
+        Files.writeString(config, "tickTime=2000\n");
+        rejected("names no dataDir", config.toString());
     }
 
     @Test
