@@ -1590,6 +1590,10 @@ type CheckAccessRequest struct {
 	// The path of the znode to check; used with `permission`.
 	Path string `protobuf:"bytes,3,opt,name=path,proto3" json:"path,omitempty"`
 	// Checks a client with these identities. If empty, checks the caller.
+	// With `permission`, the single identity `grantees:PATH` asks whether a copy of `path` at PATH keeps its protection.
+	// The result is true only if everyone whom the policy gives the permission at or below PATH also has it at and below
+	// `path`. `grantees:` without a path asks whether the policy gives it to every client at `path`. These questions
+	// ignore ACLs, and need no duty.
 	Identities []*Identity `protobuf:"bytes,4,rep,name=identities,proto3" json:"identities,omitempty"`
 	// How to serve the read. `at_zxid` is not allowed.
 	Read          *ReadOptions `protobuf:"bytes,5,opt,name=read,proto3" json:"read,omitempty"`

@@ -3,6 +3,7 @@ package io.grove.server.read;
 import io.grove.access.Access;
 import io.grove.access.AccessTable;
 import io.grove.access.Decision;
+import io.grove.access.Grantees;
 import io.grove.access.Tenant;
 import io.grove.server.request.Query;
 import io.grove.server.request.RejectionReason;
@@ -29,6 +30,11 @@ final class AccessReader {
     }
 
     static Reply check(Reading reading, Query.CheckPermission query) {
+        Grantees grantees = query.grantees();
+        if (grantees != null) {
+            return new Reply.Decided(
+                    grantees.decide(reading.state().access(), reading.access(), query.permission(), query.path()));
+        }
         return decide(
                 reading,
                 query.other(),

@@ -1,6 +1,7 @@
 package io.grove.server.request;
 
 import io.grove.access.Duty;
+import io.grove.access.Grantees;
 import io.grove.tree.Caller;
 import io.grove.tree.ChildFilter;
 import io.grove.tree.ChildOrder;
@@ -147,9 +148,13 @@ public sealed interface Query {
      * Asks whether an operation on a znode would be allowed.
      *
      * @param other the client to check; null for the caller
+     * @param grantees the clients to check instead; null for a single client
      */
     record CheckPermission(
-            Permission permission, ZnodePath path, @Nullable Caller other) implements OfPath {}
+            Permission permission,
+            ZnodePath path,
+            @Nullable Caller other,
+            @Nullable Grantees grantees) implements OfPath {}
 
     /**
      * Asks whether a client has a duty.

@@ -112,7 +112,7 @@ final class AccessGrpcService extends AccessServiceGrpc.AccessServiceImplBase {
      * its ACLs and roles.
      */
     private Reply.Decided decided(CheckAccessRequest request, Reply.Decided byPolicy) {
-        Caller other = AccessMapping.other(request.getIdentitiesList());
+        Caller other = AccessMapping.other(request);
         Reply.Rejection rejection = other == null ? null : credentials.rejectionOfUnauthenticated(other);
         return rejection == null ? byPolicy : new Reply.Decided(new Decision(false, rejection.message()));
     }

@@ -3,6 +3,7 @@ package io.grove.server.endpoint.grpc.mapping;
 import io.grove.access.AccessEdit;
 import io.grove.access.AccessTable;
 import io.grove.access.Duty;
+import io.grove.access.Grantees;
 import io.grove.access.PathMode;
 import io.grove.access.Role;
 import io.grove.access.Secret;
@@ -55,11 +56,14 @@ public final class AccessMapping {
     }
 
     public static Request.Read read(CheckAccessRequest request) {
-        Caller other = other(request.getIdentitiesList());
+        Caller other = other(request);
         Query query = switch (request.getActionCase()) {
             case PERMISSION ->
                 new Query.CheckPermission(
-                        AclMapping.permission(request.getPermission()), path(request.getPath()), other);
+                        AclMapping.permission(request.getPermission()),
+                        path(request.getPath()),
+                        other,
+                        grantees(request));
             case DUTY -> new Query.CheckDuty(duty(request.getDuty()), other);
             case ACTION_NOT_SET -> throw RejectedException.badArguments("the permission or duty is missing");
         };
@@ -88,8 +92,23 @@ public final class AccessMapping {
         return ReadMapping.UNARY.options(read);
     }
 
-    /** The client whose access is checked; null for the caller itself. */
-    public static @Nullable Caller other(List<io.grove.api.v1.Identity> messages) {
+    /** The grantees that a permission check asks about; null if it asks about a single client. */
+    private static @Nullable Grantees grantees(CheckAccessRequest request) {
+        if (!request.hasPermission()
+                || request.getIdentitiesCount() != 1
+                || !request.getIdentities(0).getScheme().equals(Grantees.SCHEME)) {
+            return null;
+        }
+        String top = request.getIdentities(0).getId();
+        return new Grantees(top.isEmpty() ? null : path(top));
+    }
+
+    /** The client whose access is checked; null for the caller itself, and for a question about grantees. */
+    public static @Nullable Caller other(CheckAccessRequest request) {
+        if (grantees(request) != null) {
+            return null;
+        }
+        List<io.grove.api.v1.Identity> messages = request.getIdentitiesList();
         if (messages.size() > IDENTITIES_MAX) {
             throw new RejectedException(
                     Reply.Rejection.tooLarge("the request", messages.size(), IDENTITIES_MAX, "identities"));
