@@ -1,5 +1,6 @@
 package io.grove.cli;
 
+import io.grove.cli.subtree.Exposure;
 import io.grove.client.ClientConfig;
 import io.grove.client.GroveException;
 import java.io.IOException;
@@ -26,7 +27,8 @@ public interface TenantMoves {
     Backup backup(ClientConfig source);
 
     /** Restores the tenant from a tenant or ensemble backup, and serves it. */
-    Arrival restore(Path file, ClientConfig destination) throws IOException, InterruptedException;
+    Arrival restore(Path file, ClientConfig destination, Exposure.Consent consent)
+            throws IOException, InterruptedException;
 
     /** Checks both ensembles, freezes the tenant, copies it, and serves it at the destination. */
     Arrival move(ClientConfig source, ClientConfig destination) throws InterruptedException;
@@ -51,8 +53,9 @@ public interface TenantMoves {
      * @param isDryRun whether the move stops after the checks, and changes nothing
      * @param mayLeaveBehind whether the operator accepts that roles and users stay behind
      * @param omissions receives a sentence for each of these roles and users, before anything changes
+     * @param consent whether the operator accepts that the destination's roles gain access to the tenant
      */
-    record Options(boolean isDryRun, boolean mayLeaveBehind, Consumer<String> omissions) {}
+    record Options(boolean isDryRun, boolean mayLeaveBehind, Consumer<String> omissions, Exposure.Consent consent) {}
 
     /**
      * The backup of a tenant.

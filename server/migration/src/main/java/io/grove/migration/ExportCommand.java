@@ -1,9 +1,13 @@
 package io.grove.migration;
 
 import io.grove.cli.DataFolders.RefusedException;
+import io.grove.cli.ExposureOption;
+import io.grove.cli.GroveCli;
 import io.grove.cli.JsonLine;
 import io.grove.cli.Output;
 import io.grove.cli.OutputFormat;
+import io.grove.cli.subtree.Exposure;
+import io.grove.cli.subtree.Grants;
 import io.grove.file.PrivateFiles;
 import io.grove.machine.MachineState;
 import io.grove.migration.file.SnapshotFile;
@@ -19,9 +23,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -31,7 +38,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Converts a backup to JSON or to a ZooKeeper data directory.",
             "Writes one JSON object per znode and line, with data in Base64, or a ZooKeeper data directory without"
-                    + " ephemeral znodes. 'grove import' reads both. Neither includes the access policy.",
+                    + " ephemeral znodes. 'grove import' reads both. Neither includes the access policy, so the"
+                    + " export fails if closed paths protect znodes more than their ACLs do.",
             "To go back to ZooKeeper without losing writes, stop the members, and pass their data directories instead"
                     + " of a backup."
         })
@@ -40,6 +48,9 @@ public final class ExportCommand extends SnapshotFileCommand {
             + " ZooKeeper will lack any later writes, reuse their sequence numbers, and may reject running clients."
             + " To lose nothing, stop the members and export their data directories:"
             + " docs/tasks/go-back-to-zookeeper.md";
+
+    private static final String GIVE_ACLS =
+            "an export has no closed paths, so first give these znodes ACLs that name only their clients";
 
     @Parameters(
             index = "1..*",
@@ -57,6 +68,9 @@ public final class ExportCommand extends SnapshotFileCommand {
                             + " file. All servers of an ensemble need the same data.")
     private @Nullable Path zookeeper;
 
+    @Mixin
+    private final ExposureOption exposureOption = new ExposureOption();
+
     @Override
     public Integer call() throws IOException {
         if (others.isEmpty() && !Files.isDirectory(file())) {
@@ -69,7 +83,9 @@ public final class ExportCommand extends SnapshotFileCommand {
         } catch (RefusedException e) {
             return rejected(e.reason(), String.valueOf(e.getMessage()));
         }
-        export(ensemble.newest().state());
+        if (!export(ensemble.newest().state())) {
+            return GroveCli.REFUSED;
+        }
         caution("The export has the newest data of " + String.join(", ", ensemble.voters())
                 + ". It has all acknowledged writes, unless a member ran after its directory was copied.");
         caution("Make sure that the members do not start again.");
@@ -87,14 +103,27 @@ public final class ExportCommand extends SnapshotFileCommand {
 
     @Override
     protected int run(MachineState state, long bytes) throws IOException {
-        export(state);
+        if (!export(state)) {
+            return GroveCli.REFUSED;
+        }
         if (zookeeper != null) {
             output().warning(LATER_WRITES);
         }
         return 0;
     }
 
-    private void export(MachineState state) throws IOException {
+    /** Exports a state, or reports why it cannot. Returns whether it was exported. */
+    private boolean export(MachineState state) throws IOException {
+        Exposure exposure = new Exposure(Set.of());
+        if (state.access().hasClosedPaths()) {
+            new PolicyChange(Grants.of(AccessValues.policy(state.access())), _ -> Grants.Holders.EVERYONE)
+                    .addTo(exposure, state.tree().walk(ZnodePath.ROOT));
+        }
+        Optional<String> obstacle = exposure.obstacle(exposureOption.consent(output()), GIVE_ACLS);
+        if (obstacle.isPresent()) {
+            rejected("BAD_ARGUMENTS", "nothing was exported: " + obstacle.get());
+            return false;
+        }
         Remarks.aboutLost(state.access()).ifPresent(output()::incomplete);
         state.access().tenants().forEach((name, tenant) -> {
             if (tenant.moveState().isAway()) {
@@ -106,6 +135,7 @@ public final class ExportCommand extends SnapshotFileCommand {
         } else {
             print(state);
         }
+        return true;
     }
 
     private void print(MachineState state) {

@@ -3,11 +3,14 @@ package io.grove.cli.access;
 import io.grove.Grove;
 import io.grove.api.internal.text.NotUtf8Exception;
 import io.grove.cli.ConnectedCommand;
+import io.grove.cli.ExposureOption;
+import io.grove.cli.LivePolicy;
 import io.grove.cli.document.Documents;
 import io.grove.cli.document.Node;
 import io.grove.cli.policy.PolicyFile;
 import io.grove.cli.policy.Texts;
 import io.grove.cli.subtree.Description;
+import io.grove.cli.subtree.Exposure;
 import io.grove.cli.subtree.Plan;
 import io.grove.cli.znode.ChangeText;
 import io.grove.cli.znode.InputBytes;
@@ -21,6 +24,7 @@ import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -70,6 +74,9 @@ public final class ApplyCommand extends ConnectedCommand {
     @Mixin
     private final WritingOptions writing = new WritingOptions();
 
+    @Mixin
+    private final ExposureOption exposureOption = new ExposureOption();
+
     @Override
     public Integer call() throws Exception {
         return parsed().call();
@@ -113,6 +120,9 @@ public final class ApplyCommand extends ConnectedCommand {
         GroveClient client = source().take(ownConnection());
         try {
             Plan plan = Plan.of(wanted, client.blocking(), isPruning, acl);
+            if (!plan.fromClosedPaths().isEmpty()) {
+                requireProtection(plan.fromClosedPaths(), client);
+            }
             if (!isDryRun) {
                 plan.run(writing.ofFiles(client, isInParts, output()));
             }
@@ -121,6 +131,16 @@ public final class ApplyCommand extends ConnectedCommand {
         } finally {
             source().giveBack(client);
         }
+    }
+
+    /** Fails if znodes from a closed path would need no grant, unless the user consents. */
+    private void requireProtection(Map<String, Acl> acls, GroveClient client) throws InterruptedException {
+        Exposure exposure = Exposure.ofCaller(client.blocking().whoAmI());
+        try (LivePolicy policy = new LivePolicy(connection())) {
+            policy.possiblyPublic(acls.keySet())
+                    .forEach(path -> exposure.addPrivate(path, acls.getOrDefault(path, Acl.open())));
+        }
+        exposure.require(exposureOption.consent(output()), Exposure.CLOSE_THE_DESTINATION);
     }
 
     private int done() {

@@ -3,6 +3,7 @@ package io.grove.cli.access;
 import io.grove.api.internal.text.SavedText;
 import io.grove.cli.ConnectedCommand;
 import io.grove.cli.ConnectionOptions;
+import io.grove.cli.ExposureOption;
 import io.grove.cli.GroveCli;
 import io.grove.cli.JsonLine;
 import io.grove.cli.Output;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -75,10 +77,14 @@ abstract class TenantMoveCommand extends ConnectedCommand {
         @Option(names = "--leave-behind", description = "Moves the tenant even if roles or users stay behind.")
         private boolean mayLeaveBehind;
 
+        @Mixin
+        private final ExposureOption exposureOption = new ExposureOption();
+
         @Override
         int run(TenantMoves moves) throws InterruptedException {
             ClientConfig destination = reached(ownConnection().ofContext(context));
-            TenantMoves.Options options = new TenantMoves.Options(isDryRun, mayLeaveBehind, output()::incomplete);
+            TenantMoves.Options options = new TenantMoves.Options(
+                    isDryRun, mayLeaveBehind, output()::incomplete, exposureOption.consent(output()));
             TenantMoves.Arrival arrival = moves.move(reached(connection()), destination, options);
             return isDryRun && arrival.znodes() > 0
                     ? print(new JsonLine().put("dry_run", true), name + " can move; nothing was changed.")
@@ -156,10 +162,13 @@ abstract class TenantMoveCommand extends ConnectedCommand {
         @Parameters(index = "1", paramLabel = "FILE", description = "A tenant or ensemble backup, or - for stdin.")
         private Path file = Path.of("");
 
+        @Mixin
+        private final ExposureOption exposureOption = new ExposureOption();
+
         @Override
         int run(TenantMoves moves) throws InterruptedException {
             try {
-                return print(moves.restore(file, reached(connection())), "here");
+                return print(moves.restore(file, reached(connection()), exposureOption.consent(output())), "here");
             } catch (IOException e) {
                 output().failure("UNREADABLE", file + " cannot be read: " + SavedText.fault(e), Optional.empty());
                 return GroveCli.REFUSED;

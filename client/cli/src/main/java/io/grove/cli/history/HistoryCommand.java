@@ -3,11 +3,13 @@ package io.grove.cli.history;
 import io.grove.cli.ConnectedCommand;
 import io.grove.cli.GroveCli;
 import io.grove.cli.JsonLine;
+import io.grove.cli.LivePolicy;
 import io.grove.cli.OutputFormat;
 import io.grove.cli.admin.AuditText;
 import io.grove.cli.past.Past;
 import io.grove.cli.past.PastPoint;
 import io.grove.cli.subtree.Change;
+import io.grove.cli.subtree.Grants;
 import io.grove.cli.subtree.Omissions;
 import io.grove.cli.subtree.Subtree;
 import io.grove.cli.znode.ChangeText;
@@ -20,8 +22,10 @@ import io.grove.client.GroveException;
 import io.grove.client.ScannedZnode;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -157,7 +161,7 @@ public final class HistoryCommand {
                         .filter(znode -> !Subtree.isLasting(subtree.root(), znode)
                                 && !znode.path().equals(path()))
                         .forEach(znode -> lasting.remove(znode.path()));
-                output().result(TreeDescription.of(subtree, lasting), "", "");
+                output().result(TreeDescription.of(subtree, lasting, closed(then)), "", "");
                 Omissions.of(subtree, lasting, depth, then.quotas()).forEach(output()::incomplete);
             } else {
                 output().remark(
@@ -167,6 +171,19 @@ public final class HistoryCommand {
                 new TreeText(output(), true).draw(subtree);
             }
             return 0;
+        }
+
+        /** The znodes that a closed path protected then or, unless the history comes from files, protects now. */
+        private Set<String> closed(Past.Then then) {
+            Grants grants = Grants.of(then.policy());
+            Set<String> closed = new HashSet<>(then.lists().keySet());
+            closed.removeIf(path -> grants.at(whole(path)).isPublic());
+            if (!isFromFiles()) {
+                try (LivePolicy policy = new LivePolicy(connection())) {
+                    closed.addAll(policy.possiblyClosed(then.lists().keySet()));
+                }
+            }
+            return closed;
         }
     }
 

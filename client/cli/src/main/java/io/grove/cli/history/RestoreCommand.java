@@ -1,18 +1,18 @@
 package io.grove.cli.history;
 
-import static io.grove.cli.ConnectedCommand.await;
-
-import io.grove.Grove;
+import io.grove.cli.ExposureOption;
+import io.grove.cli.LivePolicy;
 import io.grove.cli.past.Past;
 import io.grove.cli.subtree.Exposure;
+import io.grove.cli.subtree.Grants;
 import io.grove.cli.subtree.Recovery;
+import io.grove.cli.subtree.RestoreReaders;
 import io.grove.cli.subtree.Subtree;
 import io.grove.cli.subtree.Undelete;
 import io.grove.cli.znode.ChangeText;
 import io.grove.cli.znode.WritingOptions;
 import io.grove.client.AccessPolicy;
-import io.grove.client.Duty;
-import io.grove.client.GroveAdmin;
+import io.grove.client.Acl;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
@@ -23,7 +23,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -60,8 +62,8 @@ final class RestoreCommand extends HistoryReaderCommand {
     @Option(names = "--other-ensemble", description = "Allows --from with the files of another ensemble.")
     private boolean mayBeForeign;
 
-    @Option(names = "--allow-exposure", description = "Restores even if protected data becomes readable to others.")
-    private boolean mayExpose;
+    @Mixin
+    private final ExposureOption exposureOption = new ExposureOption();
 
     @Option(names = "--yes", description = "Makes the changes.")
     private boolean isConfirmed;
@@ -91,18 +93,14 @@ final class RestoreCommand extends HistoryReaderCommand {
             // from the caller. With files, the current state must be read.
             Recovery.Branch present = isFromFiles() ? recovery.present(client.blocking(), top) : recovery.end();
             Undelete plan = new Undelete(recovery, present, new Undelete.Choice(top, isOverwriting, isPruning));
-            List<String> exposed = exposure(recovery, top, client).of(recovery, plan.changes());
-            exposed.forEach(output()::warning);
-            if (!exposed.isEmpty() && !mayExpose) {
-                String advice =
-                        "make the destination a closed path with the data's original grants, or add --allow-exposure";
-                if (isConfirmed) {
-                    throw new GroveException(Reason.BAD_ARGUMENTS, "nothing was changed: " + advice);
-                }
-                output().warning("--yes is not enough: " + advice);
-            }
+            Exposure exposure = exposure(recovery, plan, top, client);
+            Exposure.Consent consent = exposureOption.consent(output());
             if (isConfirmed) {
+                exposure.require(consent, Exposure.CLOSE_THE_DESTINATION);
                 plan.run(writing.ofZnodes(client, isInParts, output()));
+            } else {
+                exposure.obstacle(consent, Exposure.CLOSE_THE_DESTINATION)
+                        .ifPresent(advice -> output().warning("--yes is not enough: " + advice));
             }
             report(plan, recovery);
             return 0;
@@ -111,40 +109,30 @@ final class RestoreCommand extends HistoryReaderCommand {
         }
     }
 
-    private Exposure exposure(Recovery recovery, String top, GroveClient client) throws InterruptedException {
-        List<AccessPolicy> policies = new ArrayList<>(recovery.earlierPolicies());
+    private Exposure exposure(Recovery recovery, Undelete plan, String top, GroveClient client)
+            throws InterruptedException {
+        List<Grants> earlier = new ArrayList<>();
+        recovery.earlierPolicies().forEach(policy -> earlier.add(Grants.of(policy)));
         AccessPolicy end = recovery.endPolicy();
+        earlier.add(Grants.of(end));
         // A history without a policy identifies the caller as a tenant's owner, to whom members do not send the policy.
         boolean isOwner = !isFromFiles() && end.version() == 0;
-        AccessPolicy now = isFromFiles() || isOwner ? presentPolicy(top) : end;
-        if (isOwner) {
-            Map<String, PathMode> closed = new HashMap<>(now.paths());
-            closed.replaceAll((root, mode) -> PathMode.CLOSED);
-            policies.add(new AccessPolicy(0, Map.of(), now.roles(), closed, Map.of()));
-        }
-        policies.addAll(List.of(end, now));
-        return new Exposure(
-                connection().root(), path(), top, policies, client.blocking().whoAmI());
-    }
-
-    /**
-     * The part of the current policy that the caller may read. If the caller may read none, all paths are treated as
-     * open.
-     */
-    private AccessPolicy presentPolicy(String top) {
-        try (GroveAdmin admin = Grove.admin(connection().configWithoutSession())) {
-            AccessPolicy policy = await(admin.policy());
-            if ((isFromFiles() || !top.equals(path()))
-                    && !await(admin.checkDuty(Duty.OBSERVE, List.of())).isAllowed()) {
-                output().warning("only your tenant's roles were checked: other roles may have grants at " + top);
+        try (LivePolicy live = new LivePolicy(connection())) {
+            Optional<AccessPolicy> whole = isFromFiles() || isOwner ? live.whole() : Optional.of(end);
+            AccessPolicy now = whole.orElseGet(live::visible);
+            Function<AccessPolicy, Grants> grants = whole.isPresent() ? Grants::of : Grants::ofPart;
+            if (isOwner) {
+                Map<String, PathMode> closed = new HashMap<>(now.paths());
+                closed.replaceAll((root, mode) -> PathMode.CLOSED);
+                earlier.add(grants.apply(new AccessPolicy(0, Map.of(), now.roles(), closed, Map.of())));
             }
-            return policy;
-        } catch (GroveException rejected) {
-            if (rejected.reason() != Reason.NO_AUTH) {
-                throw rejected;
+            Exposure exposure = Exposure.ofCaller(client.blocking().whoAmI());
+            Map<String, Acl> restored = new RestoreReaders(connection().root(), path(), top, earlier, grants.apply(now))
+                    .addTo(exposure, recovery, plan.changes());
+            if (!top.equals(path())) {
+                live.addCopy(exposure, whole.map(Grants::of), path(), top, restored);
             }
-            output().warning("reading the policy needs the observe duty, so " + top + " is treated as an open path");
-            return new AccessPolicy(0, Map.of(), Map.of(), Map.of(), Map.of());
+            return exposure;
         }
     }
 

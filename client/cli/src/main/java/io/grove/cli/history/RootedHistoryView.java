@@ -40,7 +40,8 @@ public final class RootedHistoryView implements Past {
                 then.time(),
                 Subtree.of(root, path, znodes),
                 relative(then.lists()),
-                relative(then.quotas()));
+                relative(then.quotas()),
+                then.policy());
     }
 
     @Override

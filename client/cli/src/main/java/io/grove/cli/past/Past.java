@@ -3,6 +3,7 @@ package io.grove.cli.past;
 import io.grove.cli.subtree.Change;
 import io.grove.cli.subtree.Recovery;
 import io.grove.cli.subtree.Subtree;
+import io.grove.client.AccessPolicy;
 import io.grove.client.Acl;
 import io.grove.client.AuditRecord;
 import java.time.Instant;
@@ -22,8 +23,15 @@ public interface Past extends AutoCloseable {
      * @param subtree has no znodes if its root did not exist
      * @param lists the ACL of each znode, by path
      * @param quotas the paths in the subtree that had a quota
+     * @param policy the policy of that time, with absolute paths; empty for a tenant's owner
      */
-    record Then(long zxid, Instant time, Subtree subtree, Map<String, Acl> lists, List<String> quotas) {}
+    record Then(
+            long zxid,
+            Instant time,
+            Subtree subtree,
+            Map<String, Acl> lists,
+            List<String> quotas,
+            AccessPolicy policy) {}
 
     /** A change of a znode, and who made it. */
     record Entry(long zxid, Instant time, AuditRecord.Client client, Change change) {}

@@ -41,6 +41,9 @@ public final class Description {
     /** The field of the ACL. */
     public static final String ACL = "acl";
 
+    /** The field that says whether a znode and its descendants come from a closed path. */
+    public static final String CLOSED = "closed";
+
     private static final int PATH_CHARS_MAX = 4096;
 
     /** The limits on alias expansion. A short file can refer to its own parts often enough to exhaust the heap. */
@@ -54,6 +57,7 @@ public final class Description {
     private final Set<String> tops = new LinkedHashSet<>();
     private final Map<String, Content> znodes = new LinkedHashMap<>();
     private final Map<String, Location> dataLocations = new HashMap<>();
+    private final Map<String, Boolean> closed = new HashMap<>();
     private int document;
     private long znodesLeft;
     private long bytesLeft;
@@ -108,6 +112,15 @@ public final class Description {
             chain.forEach(next -> ordered.computeIfAbsent(next, znodes::get));
         }
         return ordered;
+    }
+
+    /** Whether the file says that this znode comes from a closed path. */
+    boolean isClosed(String path) {
+        String above = path;
+        while (!above.isEmpty() && !closed.containsKey(above)) {
+            above = Subtree.parent(above);
+        }
+        return closed.getOrDefault(above, false);
     }
 
     private void addDocument(Node root) {
@@ -203,12 +216,21 @@ public final class Description {
                 putData(path, scalar.bytes(), field.key());
             } else if (field.name().equals(BASE64) && field.value() instanceof Scalar scalar) {
                 putData(path, scalar.decoded(), field.key());
+            } else if (field.name().equals(CLOSED)) {
+                closed.merge(path, truth(field.value()), Boolean::logicalOr);
             } else {
                 throw field.key()
                         .wrong("'" + SELF + "' must contain the data, or the fields " + DATA + " or " + BASE64
-                                + ", and " + ACL);
+                                + ", and " + ACL + " and " + CLOSED);
             }
         }
+    }
+
+    private static boolean truth(Node node) {
+        if (node instanceof Scalar scalar && List.of("true", "false").contains(scalar.text())) {
+            return Boolean.parseBoolean(scalar.text());
+        }
+        throw node.wrong(CLOSED + " must be true or false");
     }
 
     /** Records a znode's data. Several documents may specify it, if they agree. */

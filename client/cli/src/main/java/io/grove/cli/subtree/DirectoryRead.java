@@ -1,5 +1,6 @@
 package io.grove.cli.subtree;
 
+import io.grove.cli.file.FileAccess;
 import io.grove.client.CreateOptions;
 import io.grove.client.CreateParents;
 import io.grove.client.Operation;
@@ -12,13 +13,12 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.PosixFileAttributeView;
-import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -42,6 +42,7 @@ public final class DirectoryRead {
     private final Choice choice;
     private final List<Operation> operations = new ArrayList<>();
     private final Losses losses = new Losses();
+    private final Map<String, Path> privateFiles = new LinkedHashMap<>();
 
     /** The real paths of the directories that are being read. */
     private final Deque<Path> open = new ArrayDeque<>();
@@ -95,6 +96,11 @@ public final class DirectoryRead {
         return losses.sentences();
     }
 
+    /** The private files and directories, and everything in those directories, by the path of their znode. */
+    public Map<String, Path> privateFiles() {
+        return privateFiles;
+    }
+
     private boolean isOneVersion() {
         try {
             for (Map.Entry<Path, Path> directory : resolved.entrySet()) {
@@ -123,6 +129,7 @@ public final class DirectoryRead {
         if (kind.isDirectory()) {
             addDirectory(file, shown, to, afterFile);
         } else if (kind.isRegularFile() || operations.isEmpty()) {
+            notePrivate(file, shown, to);
             create(to, content(file, shown));
             afterFile.run();
         } else {
@@ -137,7 +144,7 @@ public final class DirectoryRead {
             return;
         }
         create(to, null);
-        notePrivate(real, shown);
+        notePrivate(real, shown, to);
         open.push(real);
         for (Path file : entries(real)) {
             Path name = file.getFileName();
@@ -198,7 +205,6 @@ public final class DirectoryRead {
     }
 
     private byte[] content(Path file, Path shown) throws IOException {
-        notePrivate(file, shown);
         try (InputStream in = Files.newInputStream(file)) {
             byte[] content = in.readNBytes((int) Math.min(FILE_BYTES_MAX, bytesLeft) + 1);
             if (content.length > FILE_BYTES_MAX) {
@@ -209,13 +215,9 @@ public final class DirectoryRead {
         }
     }
 
-    private void notePrivate(Path file, Path shown) throws IOException {
-        PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
-        if (choice.options().acl().isEmpty()
-                && view != null
-                && !view.readAttributes().isOther()
-                && !view.readAttributes().permissions().contains(PosixFilePermission.OTHERS_READ)) {
-            losses.add("without --acl every client may read the copies of private files", List.of(shown.toString()));
+    private void notePrivate(Path file, Path shown, String to) throws IOException {
+        if (privateFiles.containsKey(Subtree.parent(to)) || FileAccess.isPrivate(file)) {
+            privateFiles.put(to, shown);
         }
     }
 

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Moves a subtree. One commit completes the copy and deletes the source, if the source is unchanged since it was read.
@@ -29,9 +30,11 @@ public record Move(int moved, long zxid, List<String> losses) {
     /**
      * Moves a subtree, or continues an interrupted move.
      *
+     * @param check sees the source before anything is written, and throws to reject the move
      * @throws IllegalArgumentException if the subtree has ephemerals
      */
-    public static Move run(Writing writing, String from, String to, CreateParents parents) throws InterruptedException {
+    public static Move run(Writing writing, String from, String to, CreateParents parents, Consumer<TreeCopy> check)
+            throws InterruptedException {
         BlockingGrove grove = writing.grove();
         TreeCopy source;
         try {
@@ -45,6 +48,7 @@ public record Move(int moved, long zxid, List<String> losses) {
             return new Move(finished, grove.sync(), List.of());
         }
         rejectLosses(source);
+        check.accept(source);
         List<Operation> deletions = new ArrayList<>();
         source.znodes().forEach(znode -> deletions.add(Plan.deletion(znode)));
         Collections.reverse(deletions);

@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Plan {
     private final BlockingReader reader;
+    private final Description description;
     private final Map<String, Content> wanted;
     private final @Nullable Acl defaultAcl;
     private final Caller caller;
@@ -48,11 +49,12 @@ public final class Plan {
     private final List<Change> changes = new ArrayList<>();
     private final List<Operation> operations = new ArrayList<>();
     private final AclChanges aclChanges = new AclChanges();
+    private final Map<String, Acl> fromClosedPaths = new LinkedHashMap<>();
 
-    private Plan(BlockingReader reader, Map<String, Content> wanted, @Nullable Acl defaultAcl)
-            throws InterruptedException {
+    private Plan(BlockingReader reader, Description description, @Nullable Acl defaultAcl) throws InterruptedException {
         this.reader = reader;
-        this.wanted = wanted;
+        this.description = description;
+        this.wanted = description.znodes();
         this.defaultAcl = defaultAcl;
         this.caller = new Caller(reader.whoAmI());
     }
@@ -67,7 +69,7 @@ public final class Plan {
      */
     public static Plan of(Description description, BlockingReader reader, boolean isPruning, @Nullable Acl acl)
             throws InterruptedException {
-        Plan plan = new Plan(reader, description.znodes(), acl);
+        Plan plan = new Plan(reader, description, acl);
         plan.read(description.tops(), isPruning);
         plan.planChanges();
         if (isPruning) {
@@ -79,6 +81,11 @@ public final class Plan {
     /** The planned changes. */
     public List<Change> changes() {
         return changes;
+    }
+
+    /** The znodes that get data from a closed path, with the ACLs that they will have. */
+    public Map<String, Acl> fromClosedPaths() {
+        return fromClosedPaths;
     }
 
     /** Makes the changes. */
@@ -128,7 +135,8 @@ public final class Plan {
 
     private void planChanges() throws InterruptedException {
         List<ScannedZnode> listed = present.values().stream()
-                .filter(znode -> wanted.getOrDefault(znode.path(), Content.ANY).acl() != null)
+                .filter(znode -> wanted.getOrDefault(znode.path(), Content.ANY).acl() != null
+                        || (wanted.containsKey(znode.path()) && description.isClosed(znode.path())))
                 .toList();
         Map<String, Acl> acls = SubtreeAcls.read(reader, listed, ReadOptions.linearizable());
         for (Map.Entry<String, Content> entry : wanted.entrySet()) {
@@ -142,6 +150,7 @@ public final class Plan {
             if (content.isGiven() && !Arrays.equals(znode.data(), content.data())) {
                 changes.add(new Change(Kind.SET, path, znode.data(), content.data()));
                 operations.add(Operation.set(path, content.data(), new SetOptions(version(znode), mzxid(znode))));
+                noteOrigin(path, content.acl() == null ? acls.get(path) : content.acl());
             }
             if (content.acl() != null) {
                 planAclChange(znode, acls.get(path), resolved(content.acl()));
@@ -164,9 +173,16 @@ public final class Plan {
         CreateOptions options = CreateOptions.persistent().withParents(CreateParents.PERSISTENT);
         changes.add(new Change(Kind.CREATE, path, null, content.data(), null, own == null ? null : list));
         operations.add(Operation.create(path, content.data(), list == null ? options : options.withAcl(list)));
+        noteOrigin(path, list);
         String above = path;
         while (provided.add(above)) {
             above = Subtree.parent(above);
+        }
+    }
+
+    private void noteOrigin(String path, @Nullable Acl acl) {
+        if (description.isClosed(path)) {
+            fromClosedPaths.put(path, acl == null ? Acl.open() : caller.stored(acl));
         }
     }
 

@@ -68,6 +68,15 @@ public record Subtree(String top, Map<String, ScannedZnode> znodes, Gaps gaps) {
         return path.length() == 1 ? "" : slash == 0 ? "/" : path.substring(0, slash);
     }
 
+    /** The deepest path at or above both paths. */
+    public static String commonAncestor(String one, String other) {
+        String above = one;
+        while (above.length() > 1 && !(other + "/").startsWith(above + "/")) {
+            above = parent(above);
+        }
+        return above;
+    }
+
     /** Whether the znode exists until a client deletes it, and does not belong to the ensemble itself. */
     public static boolean isLasting(Root root, ScannedZnode znode) {
         NodeKind kind = znode.stat().kind();

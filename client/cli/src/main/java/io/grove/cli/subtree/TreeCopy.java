@@ -73,13 +73,25 @@ public final class TreeCopy {
         return from.znodes().values();
     }
 
-    Caller caller() {
+    /** The caller who has read the source. */
+    public Caller caller() {
         return caller;
     }
 
     /** The ACL that a copy of the znode gets. */
     Acl acl(ScannedZnode znode) {
         return caller.withoutHidden(shown(znode));
+    }
+
+    /** The ACLs of a copy, by path relative to its top. */
+    public Map<String, Acl> copiedAcls() {
+        Map<String, Acl> copied = new LinkedHashMap<>();
+        from.znodes().forEach((end, znode) -> {
+            if (!isEphemeral(znode)) {
+                copied.put(end, acl(znode));
+            }
+        });
+        return copied;
     }
 
     private Acl shown(ScannedZnode znode) {

@@ -2,10 +2,12 @@ package io.grove.cli.znode;
 
 import io.grove.cli.GroveCli;
 import io.grove.cli.JsonLine;
+import io.grove.cli.LivePolicy;
 import io.grove.cli.file.UserPath;
 import io.grove.cli.policy.Texts;
 import io.grove.cli.subtree.Copy;
 import io.grove.cli.subtree.DirectoryRead;
+import io.grove.cli.subtree.Exposure;
 import io.grove.cli.subtree.FileTree;
 import io.grove.cli.subtree.Subtree;
 import io.grove.cli.subtree.TreeCopy;
@@ -18,10 +20,13 @@ import io.grove.client.ReadOptions;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystems;
+import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -35,11 +40,12 @@ import picocli.CommandLine.Parameters;
         description = {
             "Copies a znode or subtree, also to or from files. The destination must not exist. ACLs, versions and"
                     + " sequence numbers are kept; omissions, such as ephemerals and quotas, are listed on standard"
-                    + " error. After an interruption, repeat the command to continue.",
+                    + " error. The copy fails if it would expose protected data. After an interruption, repeat the"
+                    + " command to continue.",
             "file:NAME is a file (a znode with data) or a directory (a znode with children). Links are followed, and a"
                     + " Kubernetes volume is read in one consistent version."
         })
-public final class CpCommand extends ClientCommand {
+public final class CpCommand extends CopyingCommand {
     private static final String FILE = "file:";
 
     @Parameters(index = "0", paramLabel = "FROM", description = "A path, or file:NAME.")
@@ -120,12 +126,26 @@ public final class CpCommand extends ClientCommand {
         if (read.operations().size() > 1) {
             requireRecursive(from);
         }
+        if (acl == null && !read.privateFiles().isEmpty()) {
+            requirePrivacy(read.privateFiles());
+        }
         write(Copy.of(to, read.operations()), writing.ofFiles(client, isInParts, output()));
         return read.losses();
     }
 
+    /** Fails if every client could read the copy of a private file, unless the user consents. */
+    private void requirePrivacy(Map<String, Path> files) {
+        Exposure exposure = new Exposure(Set.of());
+        try (LivePolicy policy = new LivePolicy(connection())) {
+            policy.possiblyPublic(files.keySet())
+                    .forEach(path -> exposure.addPrivate(FILE + files.get(path), Acl.open()));
+        }
+        exposure.require(consent(), "give the ACL of the private files with --acl");
+    }
+
     private List<String> betweenZnodes(GroveClient client) throws InterruptedException {
         TreeCopy source = new TreeCopy(source(client), client.blocking());
+        requireProtection(source, from, to);
         write(source.at(to, parents()), writing.ofZnodes(client, isInParts, output()));
         return source.lossesAt(to);
     }

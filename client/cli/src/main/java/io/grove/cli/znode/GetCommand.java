@@ -1,12 +1,16 @@
 package io.grove.cli.znode;
 
 import io.grove.api.internal.text.SavedText;
+import io.grove.cli.ExposureOption;
 import io.grove.cli.JsonLine;
+import io.grove.cli.LivePolicy;
 import io.grove.cli.Output;
 import io.grove.cli.OutputFormat;
 import io.grove.cli.SafeText;
+import io.grove.cli.file.FileAccess;
 import io.grove.cli.file.OwnerOnly;
 import io.grove.cli.program.Terminals;
+import io.grove.cli.subtree.Exposure;
 import io.grove.client.GroveReader;
 import io.grove.client.Znode;
 import java.io.IOException;
@@ -14,6 +18,8 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,6 +45,9 @@ public final class GetCommand extends ReaderCommand {
     @Option(names = "--file", paramLabel = "FILE", description = "Writes the exact bytes to FILE; - means --raw.")
     private @Nullable Path file;
 
+    @Mixin
+    private final ExposureOption exposureOption = new ExposureOption();
+
     @Override
     protected int run(GroveReader reader) throws Exception {
         boolean isToFile = file != null && !file.toString().equals("-");
@@ -50,6 +59,9 @@ public final class GetCommand extends ReaderCommand {
                             + " 'value'");
         }
         Znode znode = reader.blocking().get(read.path(), read.options());
+        if (isToFile && file != null) {
+            requireProtection(reader, file);
+        }
         if (isExact) {
             write(znode.data(), isToFile ? file : null);
         } else if (format.hasFields()) {
@@ -60,6 +72,23 @@ public final class GetCommand extends ReaderCommand {
             print(znode);
         }
         return 0;
+    }
+
+    /** An existing file keeps its mode, so this fails if that mode would publish a protected znode. */
+    private void requireProtection(GroveReader reader, Path to) throws IOException, InterruptedException {
+        if (!FileAccess.isPublic(to)) {
+            return;
+        }
+        Exposure exposure = new Exposure(Set.of());
+        try (LivePolicy policy = new LivePolicy(connection())) {
+            if (!Exposure.isPublic(reader.blocking()
+                            .getAcl(read.path(), read.options())
+                            .acl())
+                    || !policy.possiblyClosed(List.of(read.path())).isEmpty()) {
+                exposure.addPublicFile(read.path());
+            }
+        }
+        exposure.require(exposureOption.consent(output()), "run 'chmod o-r " + to + "'");
     }
 
     private void print(Znode znode) {

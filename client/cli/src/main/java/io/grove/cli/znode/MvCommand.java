@@ -15,11 +15,11 @@ import picocli.CommandLine.Parameters;
         description = {
             "Moves a subtree atomically. The destination must not exist. The move is rejected if another client changes"
                     + " the subtree concurrently.",
-            "ACLs, versions and sequence numbers are kept.",
+            "ACLs, versions and sequence numbers are kept. The move fails if it would expose protected data.",
             "The znodes get new zxids, and their TTLs restart. Quotas and watches stay at the old path. If the command"
                     + " is interrupted, repeat it."
         })
-public final class MvCommand extends ClientCommand {
+public final class MvCommand extends CopyingCommand {
     @Parameters(index = "0", paramLabel = "FROM", description = "The znode.")
     private String from = "";
 
@@ -45,7 +45,8 @@ public final class MvCommand extends ClientCommand {
                     writing.ofZnodes(client, false, output()),
                     from,
                     to,
-                    withParents ? CreateParents.PERSISTENT : CreateParents.NO);
+                    withParents ? CreateParents.PERSISTENT : CreateParents.NO,
+                    source -> requireProtection(source, from, to));
         } catch (IllegalArgumentException e) {
             throw wrongUsage(String.valueOf(e.getMessage()));
         }

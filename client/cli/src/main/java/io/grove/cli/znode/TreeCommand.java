@@ -1,6 +1,7 @@
 package io.grove.cli.znode;
 
 import io.grove.cli.JsonLine;
+import io.grove.cli.LivePolicy;
 import io.grove.cli.OutputFormat;
 import io.grove.cli.subtree.Omissions;
 import io.grove.cli.subtree.Subtree;
@@ -12,6 +13,7 @@ import io.grove.client.ScanOptions;
 import io.grove.client.ScannedZnode;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -63,7 +65,10 @@ public final class TreeCommand extends ReaderCommand {
                 .toList();
         Map<String, Acl> acls = SubtreeAcls.read(reader, described, read.options());
         List<String> omissions = Omissions.of(subtree, acls, depth, reader);
-        output().result(TreeDescription.of(subtree, acls), "", "");
+        try (LivePolicy policy = new LivePolicy(connection())) {
+            Set<String> closed = Set.copyOf(policy.possiblyClosed(acls.keySet()));
+            output().result(TreeDescription.of(subtree, acls, closed), "", "");
+        }
         omissions.forEach(output()::incomplete);
     }
 }

@@ -33,8 +33,9 @@ public final class TreeDescription {
     /**
      * Builds the description.
      * @param acls the ACLs by path; a znode without an ACL is omitted with its descendants
+     * @param closed the paths at which the policy keeps some clients from reading
      */
-    public static JsonLine of(Subtree subtree, Map<String, Acl> acls) {
+    public static JsonLine of(Subtree subtree, Map<String, Acl> acls, Set<String> closed) {
         if (!acls.containsKey(subtree.top())) {
             throw new GroveException(
                     GroveException.Reason.NO_NODE,
@@ -55,8 +56,14 @@ public final class TreeDescription {
                 return;
             }
             String name = end.isEmpty() ? subtree.top() : end.substring(target.nameStart());
-            if (withChildren.contains(end) || !isPlain(znode, acl)) {
-                JsonLine content = self(znode, acl);
+            boolean isClosed = closed.contains(znode.path());
+            boolean isInherited =
+                    isClosed == (!end.isEmpty() && closed.contains(Subtree.join(subtree.top(), parent(end))));
+            if (withChildren.contains(end) || !isPlain(znode, acl) || !isInherited) {
+                JsonLine content = isInherited
+                        ? self(znode, acl)
+                        : new JsonLine()
+                                .put(Description.SELF, fields(znode, acl).put(Description.CLOSED, isClosed));
                 target.into().put(name, content);
                 boolean isNested = target.level() < LEVELS_MAX;
                 targets.put(end, isNested ? new Target(content, target.level() + 1, end.length() + 1) : target);
@@ -85,12 +92,16 @@ public final class TreeDescription {
         if (isPlain(znode, acl)) {
             return znode.data() == null ? new JsonLine() : new JsonLine().put(Description.SELF, text(znode));
         }
+        return new JsonLine().put(Description.SELF, fields(znode, acl));
+    }
+
+    private static JsonLine fields(ScannedZnode znode, Acl acl) {
         JsonLine self = Output.forPrograms(new JsonLine(), znode.data());
         if (!acl.equals(Acl.open())) {
             self.texts(
                     Description.ACL,
                     acl.entries().stream().map(AclEntry::toString).toList());
         }
-        return new JsonLine().put(Description.SELF, self);
+        return self;
     }
 }

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -137,10 +138,18 @@ class DirectoryReadTest {
     }
 
     @Test
-    void privateFileThatWouldGetAnOpenAclIsReported() throws Exception {
-        Path key = Files.setPosixFilePermissions(write("key", "1"), PosixFilePermissions.fromString("rw-------"));
-        var withoutAcl = new DirectoryRead.Choice(List.of(), CreateOptions.persistent());
+    void privateFilesAndTheContentOfPrivateDirectoriesAreFound() throws Exception {
+        Map<Path, String> modes = Map.of(
+                write("all/key", "1"), "rw-r-----",
+                write("all/plain", "1"), "rw-r--r--",
+                write("all/keys/plain", "1"), "rw-r--r--",
+                directory.resolve("all/keys"), "rwxr-xr--",
+                directory.resolve("all"), "rwxr-xr-x");
+        for (Map.Entry<Path, String> mode : modes.entrySet()) {
+            Files.setPosixFilePermissions(mode.getKey(), PosixFilePermissions.fromString(mode.getValue()));
+        }
 
-        assertThat(DirectoryRead.of(key, "/t", withoutAcl).losses().toString()).contains("--acl", "key");
+        assertThat(DirectoryRead.of(directory.resolve("all"), "/t", USUAL).privateFiles())
+                .containsOnlyKeys("/t/key", "/t/keys", "/t/keys/plain");
     }
 }

@@ -87,7 +87,7 @@ class ArchitectureTest {
      * package of their own.
      */
     private static final String ADAPTER_CLASSES = "io\\.grove\\.(tools|migration)\\b.*\\b"
-            + "(HistoryCalls|ClientValues|TenantCalls|MoveCalls|SnappyStream|RehearsalMember)\\b.*";
+            + "(HistoryCalls|AccessValues|TenantCalls|MoveCalls|SnappyStream|RehearsalMember)\\b.*";
 
     /** The server's subpackages, from the highest layer to the lowest. */
     private static final List<String[]> SERVER_LAYERS = List.of(

@@ -105,8 +105,7 @@ public record Remarks(List<String> lines) {
                 ? Optional.empty()
                 : Optional.of("the export lacks the policy (users: " + users + ", roles: " + roles
                         + ", closed or report-mode paths: " + paths
-                        + "), so only ACLs protect the znodes; a backup keeps the policy, and 'grove access"
-                        + " show -o yaml' prints it");
+                        + "); a backup keeps the policy, and 'grove access show -o yaml' prints it");
     }
 
     /** Remarks about a tree that is exported to ZooKeeper. */

@@ -10,6 +10,7 @@ import io.grove.history.Moment;
 import io.grove.history.Replay;
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
+import io.grove.migration.AccessValues;
 import io.grove.server.audit.ChangeRecords;
 import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
@@ -161,7 +162,7 @@ final class ChangeList implements Replay.Listener {
             }
             if (old.aversion() != now.aversion()) {
                 changes.add(new Change(
-                        Kind.ACL, path, null, null, ClientValues.acl(old.acl()), ClientValues.acl(now.acl())));
+                        Kind.ACL, path, null, null, AccessValues.acl(old.acl()), AccessValues.acl(now.acl())));
             }
             return changes;
         }
@@ -177,7 +178,7 @@ final class ChangeList implements Replay.Listener {
                     null,
                     now.data(),
                     null,
-                    now.acl().isOpen() ? null : ClientValues.acl(now.acl())));
+                    now.acl().isOpen() ? null : AccessValues.acl(now.acl())));
         }
         return changes;
     }

@@ -17,6 +17,7 @@ import io.grove.history.Replay;
 import io.grove.history.StateAt;
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
+import io.grove.migration.AccessValues;
 import io.grove.tree.TreeWalk;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
@@ -95,8 +96,8 @@ final class RecoverySearch implements Replay.Listener {
                 end.zxid(),
                 used,
                 laterAcls,
-                policies.values().stream().map(ClientValues::policy).toList(),
-                ClientValues.policy(end.access()),
+                policies.values().stream().map(AccessValues::policy).toList(),
+                AccessValues.policy(end.access()),
                 unknown,
                 history.ensemble());
     }
@@ -146,9 +147,9 @@ final class RecoverySearch implements Replay.Listener {
                 policies.put(before.access().version(), before.access());
             }
         } else if (path.isWithin(source)) {
-            laterAcls.put(moved(path, source, target), ClientValues.acl(now.acl()));
+            laterAcls.put(moved(path, source, target), AccessValues.acl(now.acl()));
         } else if (!path.equals(target)) {
-            laterAcls.put(path.value(), ClientValues.acl(now.acl()));
+            laterAcls.put(path.value(), AccessValues.acl(now.acl()));
         }
     }
 
@@ -241,6 +242,6 @@ final class RecoverySearch implements Replay.Listener {
     }
 
     private static Listed listed(ZnodePath path, Znode znode, Map<io.grove.tree.Acl, Acl> acls) {
-        return new Listed(ClientValues.znode(path, znode), acls.computeIfAbsent(znode.acl(), ClientValues::acl));
+        return new Listed(ClientValues.znode(path, znode), acls.computeIfAbsent(znode.acl(), AccessValues::acl));
     }
 }

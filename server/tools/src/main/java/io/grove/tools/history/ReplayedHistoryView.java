@@ -16,6 +16,7 @@ import io.grove.history.Moment;
 import io.grove.history.Replay;
 import io.grove.history.StateAt;
 import io.grove.machine.MachineState;
+import io.grove.migration.AccessValues;
 import io.grove.tree.TreeWalk;
 import io.grove.tree.ZnodePath;
 import java.io.IOException;
@@ -68,7 +69,7 @@ public record ReplayedHistoryView(History history, Runnable closer, Consumer<Str
                 znodes.add(ClientValues.znode(walk.path(), walk.znode()));
                 acls.put(
                         walk.path().value(),
-                        translated.computeIfAbsent(walk.znode().acl(), ClientValues::acl));
+                        translated.computeIfAbsent(walk.znode().acl(), AccessValues::acl));
                 if (walk.path().depth() - top.depth() >= depth) {
                     walk.skipDescendants();
                 }
@@ -79,7 +80,12 @@ public record ReplayedHistoryView(History history, Runnable closer, Consumer<Str
                 .map(ZnodePath::value)
                 .toList();
         return new Then(
-                state.zxid(), Instant.ofEpochMilli(state.timeMs()), Subtree.of(top.value(), znodes), acls, quotas);
+                state.zxid(),
+                Instant.ofEpochMilli(state.timeMs()),
+                Subtree.of(top.value(), znodes),
+                acls,
+                quotas,
+                AccessValues.policy(state.access()));
     }
 
     @Override

@@ -53,9 +53,7 @@ final class Omissions {
      */
     static List<String> ofAdministrators(AccessPolicy source, TenantCalls from, TenantCalls to) {
         var known = new HashSet<>(await(from.admin().whoAmI()));
-        await(to.admin().policy()).roles().values().stream()
-                .filter(Omissions::isAdministrative)
-                .forEach(role -> known.addAll(role.members()));
+        known.addAll(administrators(await(to.admin().policy())));
         List<String> beginnings = new ArrayList<>();
         source.roles().forEach((name, role) -> {
             if (isAdministrative(role) && known.containsAll(role.members())) {
@@ -64,6 +62,14 @@ final class Omissions {
             }
         });
         return beginnings;
+    }
+
+    /** The members of the administrator roles. */
+    static List<io.grove.client.Identity> administrators(AccessPolicy policy) {
+        return policy.roles().values().stream()
+                .filter(Omissions::isAdministrative)
+                .flatMap(role -> role.members().stream())
+                .toList();
     }
 
     private static boolean isAdministrative(AccessPolicy.Role role) {

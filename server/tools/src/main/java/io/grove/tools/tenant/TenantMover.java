@@ -7,13 +7,16 @@ import io.grove.access.AccessTable;
 import io.grove.access.MoveState;
 import io.grove.access.MoveState.Phase;
 import io.grove.cli.TenantMoves;
+import io.grove.cli.subtree.Exposure;
 import io.grove.client.AccessPolicy;
 import io.grove.client.ClientConfig;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
 import io.grove.command.Command;
 import io.grove.command.TenantStep;
+import io.grove.machine.MachineState;
 import io.grove.machine.TenantCopy;
+import io.grove.migration.AccessValues;
 import io.grove.server.time.SystemTicker;
 import io.grove.server.time.Ticker;
 import io.grove.snapshot.BackupInput;
@@ -54,7 +57,7 @@ public final class TenantMover implements TenantMoves {
 
     @Override
     public Arrival move(ClientConfig source, ClientConfig destination) throws InterruptedException {
-        return move(source, destination, new Options(false, false, progress));
+        return move(source, destination, new Options(false, false, progress, new Exposure.Consent(false, progress)));
     }
 
     @Override
@@ -129,6 +132,7 @@ public final class TenantMover implements TenantMoves {
                     + " through roles with grants only within " + trial.tenant().root()
                     + " and remove the listed roles, or add --leave-behind");
         }
+        TenantExposure.require(trial, policy, to, options.consent());
         return new Arrival(trial.znodes(), omissions);
     }
 
@@ -210,11 +214,15 @@ public final class TenantMover implements TenantMoves {
     }
 
     @Override
-    public Arrival restore(Path file, ClientConfig destination) throws IOException, InterruptedException {
+    public Arrival restore(Path file, ClientConfig destination, Exposure.Consent consent)
+            throws IOException, InterruptedException {
         List<String> omissions = new ArrayList<>();
         TenantCopy copy;
+        AccessPolicy policy;
         try (InputStream in = BackupInput.open(file)) {
-            copy = TenantCopy.of(SnapshotReader.read(in), name, omissions::add);
+            MachineState whole = SnapshotReader.read(in);
+            copy = TenantCopy.of(whole, name, omissions::add);
+            policy = AccessValues.policy(whole.access());
         } catch (IllegalArgumentException e) {
             throw rejected("in this backup, " + e.getMessage());
         }
@@ -233,6 +241,8 @@ public final class TenantMover implements TenantMoves {
             if (tenant.status(to).moveState().equals(MoveState.settled(TenantImport.mark(copy)))) {
                 return new Arrival(0, List.of());
             }
+            importer.check(copy, to);
+            TenantExposure.require(copy, policy, to, consent);
             // The source may have used more zxids since the backup, so skip to a zxid derived from the clock, as any
             // restore does.
             importer.send(

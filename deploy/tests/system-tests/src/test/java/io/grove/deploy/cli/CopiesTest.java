@@ -125,7 +125,7 @@ class CopiesTest {
         Files.writeString(file, "/named: {job-0000001600: a}");
         ann.ok("apply", "--file=" + file);
         ann.ok("cp", "-r", "/named", "file:" + directory.resolve("q"));
-        ann.ok("cp", "-r", "file:" + directory.resolve("q"), "/named2");
+        ann.ok("cp", "-r", "file:" + directory.resolve("q"), "/named2", "--allow-exposure");
 
         assertThat(List.of(next("/named"), next("/named2"))).containsExactly(1_601, 1_601);
     }
@@ -138,7 +138,7 @@ class CopiesTest {
         assertThat(applied.err()).contains("numbers below /phones restart", "--skip-max");
 
         ann.ok("cp", "-r", "/phones", "file:" + directory.resolve("p"));
-        ann.ok("cp", "-r", "file:" + directory.resolve("p"), "/phones2");
+        ann.ok("cp", "-r", "file:" + directory.resolve("p"), "/phones2", "--allow-exposure");
         assertThat(ann.run("mv", "/phones2", "/phones3").err()).isEmpty();
         assertThat(ann.ok("diff", "--acls", "/phones", "/phones3")).isEmpty();
     }
@@ -275,7 +275,8 @@ class CopiesTest {
                             false),
                     from,
                     to,
-                    CreateParents.PERSISTENT);
+                    CreateParents.PERSISTENT,
+                    _ -> {});
             return true;
         } catch (CancellationException killed) {
             return false;

@@ -177,7 +177,10 @@ class ExposureTest {
         String then = create("/shop/db");
 
         assertThat(rejected(ann, "/shop/db", then, "--to=/shop/reports")).contains("user:bob");
-        assertThat(accepted(ann, "/shop/db", then, "--to=/shop/copy")).contains("only your tenant's roles");
+        assertThat(accepted(ann, "/shop/db", then, "--to=/shop/copy")).doesNotContain("warning");
+        admin.ok("role", "grant", "outsiders", "/shop/foreign", "r");
+        admin.ok("role", "bind", "outsiders", "user:bob");
+        rejected(ann, "/shop/db", then, "--to=/shop/foreign");
         ann.ok("rm", "/shop/db");
         assertThat(accepted(ann, "/shop/db", then)).doesNotContain("warning");
 

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.grove.Grove;
 import io.grove.cli.GroveCli;
 import io.grove.cli.TenantMoves.Options;
+import io.grove.cli.subtree.Exposure;
 import io.grove.client.AccessEdit;
 import io.grove.client.Acl;
 import io.grove.client.AclOptions;
@@ -68,7 +69,8 @@ class TenantMoveTest {
     private static final UserSecret SECRET = UserSecret.generate();
     private static final Tenant.Limits LIMITS = new Tenant.Limits(1 << 24, 5_000, 20, 100, 0, 0);
     private static final CreateOptions PLAIN = CreateOptions.persistent();
-    private static final Options STRICT = new Options(false, false, omission -> {});
+    private static final Exposure.Consent NO_EXPOSURE = new Exposure.Consent(false, _ -> {});
+    private static final Options STRICT = new Options(false, false, omission -> {}, NO_EXPOSURE);
 
     @TempDir
     static Path directory;
@@ -396,15 +398,15 @@ class TenantMoveTest {
         List<String> lines = new ArrayList<>();
         TenantMover mover = new TenantMover("team", step -> {});
 
-        assertThatThrownBy(
-                        () -> mover.move(source.config(), destination.config(), new Options(false, false, lines::add)))
+        assertThatThrownBy(() -> mover.move(
+                        source.config(), destination.config(), new Options(false, false, lines::add, NO_EXPOSURE)))
                 .hasMessageContaining("--leave-behind");
         assertThat(String.join("\n", lines)).contains("The role api ", "The user api ", "The role rates ");
-        mover.move(source.config(), destination.config(), new Options(true, true, omission -> {}));
+        mover.move(source.config(), destination.config(), new Options(true, true, omission -> {}, NO_EXPOSURE));
         source.tree().set("/teams/team", null);
         assertThat(destination.admin().policy().join().tenants()).doesNotContainKey("team");
 
-        Options consent = new Options(false, true, omission -> {});
+        Options consent = new Options(false, true, omission -> {}, NO_EXPOSURE);
         Map<String, Runnable> changes = Map.of(
                 "Freezing", () -> addReader(source, "early", Permission.READ, "/teams/team", "/x"),
                 "Copying", () -> addReader(source, "late", Permission.READ, "/teams/team", "/x"),
@@ -438,6 +440,32 @@ class TenantMoveTest {
             source.change(new AccessEdit.RemoveRole("ops"));
         }
         destination.change(new AccessEdit.RemoveRole("ops"));
+    }
+
+    @Test
+    void destinationRolesGainAccessOnlyWithTheFlag() throws Exception {
+        source.add("hr");
+        addReader(destination, "nosy", Permission.READ, "/teams/hr", "/elsewhere");
+        TenantMover mover = new TenantMover("hr", step -> {});
+        List<String> warnings = new ArrayList<>();
+
+        for (boolean isDryRun : List.of(true, false)) {
+            Options options = new Options(isDryRun, false, _ -> {}, new Exposure.Consent(false, warnings::add));
+            assertThatThrownBy(() -> mover.move(source.config(), destination.config(), options))
+                    .hasMessageContaining("--allow-exposure");
+        }
+        assertThat(warnings).containsOnly("protected data becomes readable to user:nosy: /teams/hr");
+        source.tree().set("/teams/hr", null);
+        String file = directory.resolve("hr").toString();
+        source.grove(0, "tenant", "backup", "hr", file);
+        assertThat(destination.grove(1, "tenant", "restore", "hr", file)).contains("user:nosy", "--allow-exposure");
+        assertThat(destination.admin().policy().join().tenants()).doesNotContainKey("hr");
+
+        mover.move(
+                source.config(),
+                destination.config(),
+                new Options(false, false, _ -> {}, new Exposure.Consent(true, _ -> {})));
+        assertThat(destination.admin().policy().join().tenants()).containsKey("hr");
     }
 
     @Test
@@ -497,6 +525,7 @@ class TenantMoveTest {
         assertThat(destination.admin().policy().join().tenants()).doesNotContainKey("stale");
         String file = directory.resolve("stale").toString();
         source.grove(0, "backup", file);
-        assertThat(runProcess("export", file)).contains("the export has its znodes at /teams/stale");
+        assertThat(runProcess("export", file, "--allow-exposure"))
+                .contains("the export has its znodes at /teams/stale");
     }
 }
