@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Ends the streams whose callers have lost a secret, a role, or the grant of a watch. Access control does not depend on
- * this, because every request and event is checked. But a client would otherwise wait forever for events that it no
- * longer gets. Guarded by the state lock.
+ * this, because every request and event is checked. But a gRPC client would otherwise wait forever for events that it
+ * no longer gets. Guarded by the state lock.
  */
 final class Revocations implements AppliedObserver {
     static final Reply.Rejection REMOVED = Reply.Rejection.of(

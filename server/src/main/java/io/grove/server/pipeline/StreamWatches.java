@@ -23,7 +23,6 @@ import io.grove.server.watch.ReplayBudget;
 import io.grove.server.watch.Watch;
 import io.grove.server.watch.WatchEvent;
 import io.grove.server.watch.WatchEventType;
-import io.grove.server.watch.WatchMode;
 import io.grove.server.watch.WatchSelection;
 import io.grove.tree.Permission;
 import io.grove.tree.Znode;
@@ -261,7 +260,7 @@ final class StreamWatches {
         for (Watch asked : rearm.watches()) {
             boolean isRegistered = isRegistered(asked);
             granted += isRegistered ? 0 : 1;
-            WatchEventType type = asked.mode().isOneShot() ? missedBy(asked, current, access, rearm.seenZxid()) : null;
+            WatchEventType type = asked.mode().isOneShot() ? asked.missed(current.tree(), access, rearm.seenZxid()) : null;
             if (type != null) {
                 fired.add(new WatchEvent(UNKNOWN_ZXID, type, asked.path(), List.of(), null));
             } else if (!isRegistered) {
@@ -275,20 +274,6 @@ final class StreamWatches {
         }
         replay.send(current, rearm.seenZxid(), added, fired, budget(), this::restoreFailed);
         return null;
-    }
-
-    /**
-     * The event that a one-shot watch has missed, or null. A watch that the policy denies always fires, which reveals
-     * nothing: its client reads again, and gets the rejection.
-     */
-    private static @Nullable WatchEventType missedBy(
-            Watch oneShot, MachineState current, Access access, long seenZxid) {
-        if (oneShot.denial(access) == null) {
-            return oneShot.mode().missed(current.tree().find(oneShot.path()), seenZxid);
-        }
-        return oneShot.mode() == WatchMode.ONE_SHOT_CHILDREN
-                ? WatchEventType.NODE_CHILDREN_CHANGED
-                : WatchEventType.NODE_DATA_CHANGED;
     }
 
     /** Returns whether any of the selected watches exists. */

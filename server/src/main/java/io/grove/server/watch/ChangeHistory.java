@@ -6,6 +6,7 @@ import io.grove.access.Tenant;
 import io.grove.command.Change;
 import io.grove.server.history.KeptState;
 import io.grove.server.watch.RecentChanges.IndexedChange;
+import io.grove.tree.Permission;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,9 +28,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The newest changes, so that a watch can resume from a zxid after its stream has broken, on any member
  * (NO_MISSED_EVENT). The number of changes and their size are limited; if the history does not reach back far enough,
- * the watch gets RESYNC. Each change has the ACLs of its time, so that a late watch receives exactly the events that it
- * would have received then, if its roles allow them now; the znodes in them also need the permission now
- * ({@link KeptState}).
+ * the watch gets RESYNC. Each change has the ACLs of its time, so that a late watch receives the events that it would
+ * have received then, unless its roles or an ACL that was set since deny them; the znodes in them also need the
+ * permission now ({@link KeptState}).
  *
  * <p>Each tenant has its own part of the history, and eviction takes the oldest changes of the largest part. So the
  * writes of one tenant neither push out nor slow down the history of another. Guarded by the state lock.
@@ -282,7 +283,7 @@ public final class ChangeHistory {
                 if (!watch.awaits(watchable)) {
                     continue;
                 }
-                if (watchable.isVisibleTo(access)) {
+                if (watchable.isVisibleTo(access) && !isRestrictedSince(at, watchable, access)) {
                     if (policy.isBeforeArrival(watchable.path(), at)) {
                         return resync(zxid, watch);
                     }
@@ -303,6 +304,12 @@ public final class ChangeHistory {
             }
         }
         return new Replay(missed.events(), false);
+    }
+
+    /** Whether a later ACL hides an event. It hides no RESYNC, which makes a cache drop what it may no longer read. */
+    private boolean isRestrictedSince(long zxid, WatchableChange watchable, Access access) {
+        return watchable.type() != WatchEventType.RESYNC
+                && !access.isAllowedByAcl(Permission.READ, lastChanges.aclSetAfter(zxid, watchable.path()));
     }
 
     private static Stream<IndexedChange> inOrder(

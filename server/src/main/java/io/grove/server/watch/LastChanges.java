@@ -2,6 +2,7 @@ package io.grove.server.watch;
 
 import io.grove.command.Change;
 import io.grove.server.watch.RecentChanges.Kept;
+import io.grove.tree.Acl;
 import io.grove.tree.ZnodePath;
 import java.util.HashMap;
 import java.util.Map;
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * When each znode with changes in the history was last changed. Most watches that resume have missed nothing, and this
- * shows it without a search. Guarded by the state lock.
+ * shows it without a search. It also has each znode's last ACL change. Guarded by the state lock.
  */
 final class LastChanges {
     private final Map<ZnodePath, Last> byPath = new HashMap<>();
@@ -17,6 +18,8 @@ final class LastChanges {
     private static final class Last {
         private long zxid;
         private @Nullable Kept kept;
+        private long aclZxid;
+        private Acl acl = Acl.OPEN;
     }
 
     /**
@@ -30,6 +33,10 @@ final class LastChanges {
             touch(change.path().parent(), zxid);
         }
         Last last = touch(change.path(), zxid);
+        if (change instanceof Change.AclChanged) {
+            last.aclZxid = zxid;
+            last.acl = change.acl();
+        }
         Kept kept = last.kept;
         if (kept == null || kept.index() != index || !kept.change().equals(change)) {
             kept = new Kept(change, index);
@@ -57,6 +64,12 @@ final class LastChanges {
         if (last != null && last.zxid == zxid) {
             byPath.remove(path);
         }
+    }
+
+    /** The ACL that was last set at a path, if that happened after this zxid; otherwise the open ACL. */
+    Acl aclSetAfter(long zxid, ZnodePath path) {
+        Last last = byPath.get(path);
+        return last != null && last.aclZxid > zxid ? last.acl : Acl.OPEN;
     }
 
     /**

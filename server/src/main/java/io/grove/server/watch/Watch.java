@@ -2,8 +2,11 @@ package io.grove.server.watch;
 
 import io.grove.access.Access;
 import io.grove.access.Denial;
+import io.grove.tree.Acl;
 import io.grove.tree.Permission;
+import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
+import io.grove.tree.ZnodeTree;
 import java.util.OptionalInt;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +56,17 @@ public record Watch(
     public @Nullable Denial denial(Access access) {
         boolean isOfMetadata = mode == WatchMode.ONE_SHOT_EXISTS || mode == WatchMode.ONE_SHOT_DATA;
         return isOfMetadata && head == null ? access.existsDenial(path) : access.ungranted(Permission.READ, path);
+    }
+
+    /**
+     * The event that this one-shot watch has missed after a zxid, according to the tree; null if there is none, or if
+     * the caller may not receive it. A missing znode has no ACL, so only the policy can hide that it is missing.
+     */
+    public @Nullable WatchEventType missed(ZnodeTree tree, Access access, long seenZxid) {
+        Znode znode = tree.find(path);
+        WatchEventType type = mode.missed(znode, seenZxid);
+        Acl acl = znode == null ? Acl.OPEN : znode.acl();
+        return type != null && new WatchableChange(type, path, acl).isVisibleTo(access) ? type : null;
     }
 
     /** Whether this event matches the watch. */

@@ -197,21 +197,25 @@ class UsersAndRolesTest {
     }
 
     @Test
-    void revokedZooKeeperClientKeepsSessionAndItsWatchFiresWithoutLeaking() throws Exception {
+    void revokedZooKeeperClientKeepsSessionAndItsRestoredWatchIsSilent() throws Exception {
         BlockingQueue<WatchedEvent> events = new LinkedBlockingQueue<>();
         ZooKeeper client = tenant("kafka").zookeeper(event -> {});
         try {
             client.create("/kafka/lock", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
-            client.exists("/kafka/new", event -> {
-                if (event.getPath() != null) {
-                    events.add(event);
-                }
-            });
+            client.exists("/kafka/new", events::add);
+            client.exists("/kafka-open", events::add);
 
             root.change(binding("unbind", "kafka"));
             root.create("/kafka/new");
+            assertThat(events.take().getState()).isEqualTo(Watcher.Event.KeeperState.Disconnected);
+            await().ignoreExceptions().until(() -> client.exists("/", false) != null);
+            root.create("/kafka-open");
 
-            assertThat(events.take().getType()).isEqualTo(Watcher.Event.EventType.NodeDataChanged);
+            WatchedEvent first = events.take();
+            while (first.getPath() == null) {
+                first = events.take();
+            }
+            assertThat(first.getPath()).isEqualTo("/kafka-open");
             assertThatThrownBy(() -> client.exists("/kafka/new", false))
                     .isInstanceOf(KeeperException.NoAuthException.class);
             assertThat(client.getEphemerals()).containsExactly("/kafka/lock");

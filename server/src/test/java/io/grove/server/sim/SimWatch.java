@@ -12,6 +12,7 @@ import io.grove.tree.Permission;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 
 /** One watch as its client sees it. The oracle determines which events must arrive, and when. */
 final class SimWatch {
@@ -74,7 +75,7 @@ final class SimWatch {
      * that zxid.
      */
     void progress(long zxid, Object what, Caller caller) {
-        Outcome outcome = expectedUpTo(zxid, caller);
+        Outcome outcome = expectedUpTo(zxid, zxid, caller);
         assertThat(outcome.events())
                 .as("NO_MISSED_EVENT, EVENT_BEFORE_VISIBLE_READ: %s of zxid %s came before these, %s", what, zxid, this)
                 .isEmpty();
@@ -91,7 +92,7 @@ final class SimWatch {
     void events(long frameZxid, List<WatchEvent> events, Caller caller, long restoredZxid, long bytesAhead) {
         assertThat(hasFired).as("ONE_SHOT_FIRES_ONCE: %s", this).isFalse();
         hasFired = watch.mode().isOneShot();
-        List<Oracle.Expected> missed = expectedUpTo(frameZxid, caller).events();
+        List<Oracle.Expected> missed = expectedUpTo(frameZxid, frameZxid, caller).events();
         if (events.stream().anyMatch(event -> event.type() == WatchEventType.RESYNC)) {
             assertThat(events).hasSize(1);
             boolean isForgotten = seenZxid < restoredZxid || (!isLive && oracle.isForgotten(seenZxid, frameZxid));
@@ -105,7 +106,14 @@ final class SimWatch {
                     .map(event -> new Oracle.Expected(
                             event.zxid(), event.type(), event.path().value()))
                     .toList();
-            assertThat(came).as("EVENTS_ONCE_IN_ORDER: %s", this).isEqualTo(missed);
+            // A replay's frame does not tell from which state it was sent, and so which later ACLs applied.
+            boolean isLaterReplay = !isLive
+                    && LongStream.rangeClosed(frameZxid + 1, oracle.zxid())
+                            .filter(zxid -> oracle.changedAcl(zxid) != null)
+                            .anyMatch(zxid -> came.equals(expectedUpTo(frameZxid, zxid, caller).events()));
+            if (!isLaterReplay) {
+                assertThat(came).as("EVENTS_ONCE_IN_ORDER: %s", this).isEqualTo(missed);
+            }
         }
         seenZxid = frameZxid;
     }
@@ -123,7 +131,8 @@ final class SimWatch {
         return missed.size() > REPLAYED_EVENTS_MAX || bytes > oracle.bounds().outboxBytesMax() / 4;
     }
 
-    private Outcome expectedUpTo(long zxid, Caller caller) {
+    /** The events up to a zxid. If the watch is not live, they are replayed from the state at {@code replayZxid}. */
+    private Outcome expectedUpTo(long zxid, long replayZxid, Caller caller) {
         List<Oracle.Expected> expected = new ArrayList<>();
         if (isConsumed) {
             return new Outcome(expected, true);
@@ -141,7 +150,7 @@ final class SimWatch {
                         z, WatchEventType.RESYNC, watch.path().value()));
             }
             for (Oracle.WatchableChange occurrence : oracle.awaited(watch, z)) {
-                if (caller.may(Permission.READ, occurrence.acl())) {
+                if (caller.may(Permission.READ, occurrence.acl()) && (isLive || !isRestricted(occurrence.event(), replayZxid, caller))) {
                     expected.add(occurrence.event());
                 }
                 if (watch.mode().isOneShot()) {
@@ -150,6 +159,17 @@ final class SimWatch {
             }
         }
         return new Outcome(expected, false);
+    }
+
+    /** Whether the last ACL that was set at an event's path, after the event and up to a zxid, denies reading. */
+    private boolean isRestricted(Oracle.Expected event, long zxid, Caller caller) {
+        for (long z = zxid; z > event.zxid(); z--) {
+            Change.AclChanged changed = oracle.changedAcl(z);
+            if (changed != null && changed.path().value().equals(event.path())) {
+                return !caller.may(Permission.READ, changed.acl());
+            }
+        }
+        return false;
     }
 
     @Override

@@ -95,6 +95,19 @@ class ZooKeeperReplayTest {
     }
 
     @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void oneShotWatchesFireOnlyForReadableZnodes(boolean isReplayOn) {
+        config.with(ZooKeeperSettings.WATCH_REPLAY, isReplayOn);
+        start(HISTORY_SOURCE, "/hidden", "/open");
+        write("set /hidden", "create /hidden/child", "hide /hidden", "create /new", "hide /new");
+        write("set /open", "create /open/child", "hide /open/child");
+
+        restore("data /hidden", "children /hidden", "exists /new", "data /open", "children /open", "data /never");
+
+        assertThat(events()).containsExactly("data_changed /open", "children_changed /open", "deleted /never");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {HISTORY_SOURCE, TREE_SOURCE})
     void oneShotAndPersistentWatchesShareAnEvent(String source) {
         start(source, "/a", "/a/set", "/a/gone", "/a/again", "/other");

@@ -138,6 +138,18 @@ class WatchAclTest {
         apply(delete("/a"));
 
         assertThat(sink.delivered).extracting(WatchEvent::zxid).containsExactly(1L, 2L, 6L);
+    }
+
+    @Test
+    void aReplayHasTheEventsOfAZnodeThatIsReadableAgain() {
+        watch(1, "/a", WatchMode.PERSISTENT, WatchFilter.NONE);
+        apply(create("/a", Acl.OPEN));
+        apply(new Command.SetAcl(new ZnodePath("/a"), OF_ALICE, OptionalLong.empty()));
+        apply(set("/a", "1"));
+        apply(new Command.SetAcl(new ZnodePath("/a"), Acl.OPEN, OptionalLong.empty()));
+        apply(set("/a", "2"));
+
+        assertThat(sink.texts()).containsExactly("Cr /a [1]", "Da /a [1]");
         assertReplaysTheSame("/a", WatchMode.PERSISTENT, WatchFilter.NONE);
     }
 
@@ -208,19 +220,22 @@ class WatchAclTest {
         assertReplaysTheSame("/a", WatchMode.PERSISTENT, WITH_DATA);
     }
 
-    @Test
-    void aReplayCarriesNoZnodeThatWasClosedSince() {
-        Watch watch = new Watch(1, new ZnodePath("/a"), WatchMode.PERSISTENT, WITH_DATA);
+    @ParameterizedTest
+    @EnumSource(WatchMode.class)
+    void aReplayHasNoEventOfAZnodeThatWasRestrictedSince(WatchMode mode) {
+        Watch watch = new Watch(1, new ZnodePath("/a"), mode, WITH_STAT);
         apply(create("/a", Acl.OPEN));
         apply(set("/a", "secret"));
+        apply(create("/a/child", OF_ALICE));
+        apply(delete("/a/child"));
         apply(new Command.SetAcl(new ZnodePath("/a"), OF_ALICE, OptionalLong.empty()));
-        assertThat(replay(watch, 0).events()).extracting(WatchEvent::node).containsExactly(null, null);
+        assertThat(replay(watch, 0).events()).isEmpty();
 
         apply(delete("/a"));
 
-        assertThat(replay(watch, 0).events()).extracting(WatchEvent::node).containsExactly(null, null);
+        assertThat(replay(watch, 0).events()).isEmpty();
         sink.caller = Caller.ANONYMOUS.with(ALICE);
-        assertThat(replay(watch, 0).events()).extracting(WatchAclTest::data).containsExactly("", "secret", null);
+        assertThat(replay(watch, 0).events().getFirst().node()).isNotNull();
     }
 
     @Test
@@ -329,9 +344,12 @@ class WatchAclTest {
     private void apply(Command command) {
         Applied applied = CoordinationMachine.apply(state, 1, CommandEnvelope.ofEnsemble(command));
         assertThat(applied.result()).isNotInstanceOf(Result.Failure.class);
+        List<Change> changes = new ArrayList<>(applied.changes());
+        if (command instanceof Command.SetAcl set) {
+            changes.add(new Change.AclChanged(set.path(), set.acl(), state.tree().find(set.path()).acl()));
+        }
         state = applied.next();
         states.put(state.zxid(), state);
-        List<Change> changes = new ArrayList<>(applied.changes());
         history.record(state.zxid(), changes);
         deleted.record(state.zxid(), changes);
         Map<WatchSink, List<WatchEvent>> events = matcher.match(state, changes);
