@@ -43,8 +43,8 @@ public interface KeptHistory {
 
     /**
      * Deletes the history, and each snapshot and log file that was written in the given Raft term or before. If this
-     * member leads in this term, it ends the term, because only a new term closes the open log files. The future
-     * completes within {@code limitMs}.
+     * member leads in this term, it ends the term, because only a new term closes the open log files. No snapshot
+     * remains that is older than the state at this call. The future completes within {@code limitMs}.
      */
     default CompletableFuture<Void> purge(long term, long limitMs) {
         return CompletableFuture.failedFuture(new IOException(NOT_RUNNING));

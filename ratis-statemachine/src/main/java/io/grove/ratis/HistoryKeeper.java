@@ -117,7 +117,9 @@ final class HistoryKeeper implements KeptHistory, AutoCloseable {
     @Override
     public CompletableFuture<Void> purge(long term, long limitMs) {
         try {
-            return new HistoryPurge(member, term).runOn(thread, limitMs).thenRunAsync(this::prune, thread);
+            return new HistoryPurge(member, term, machine.mark().index())
+                    .runOn(thread, limitMs)
+                    .thenRunAsync(this::prune, thread);
         } catch (RejectedExecutionException closed) {
             return KeptHistory.NONE.purge(term, limitMs);
         }

@@ -1,6 +1,7 @@
 package io.grove.ratis;
 
 import io.grove.ratis.directory.HistoryDirectory;
+import io.grove.ratis.directory.LogFiles;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
@@ -23,16 +24,21 @@ final class HistoryPurge {
     private final MemberDisk member;
     private final HistoryDirectory directory;
     private final long term;
+
+    /** An older snapshot may contain results of writes that were released for this purge. */
+    private final long appliedAtStart;
+
     private final CompletableFuture<Void> done = new CompletableFuture<>();
     private CompletableFuture<?> step = CompletableFuture.completedFuture(null);
 
     /** The first index of the log that may stay; -1 until the new Raft term that the purge needs has begun. */
     private long keptFrom = -1;
 
-    HistoryPurge(MemberDisk member, long term) {
+    HistoryPurge(MemberDisk member, long term, long appliedAtStart) {
         this.member = member;
         this.directory = member.snapshots().history();
         this.term = term;
+        this.appliedAtStart = appliedAtStart;
     }
 
     CompletableFuture<Void> runOn(ScheduledExecutorService thread, long limitMs) {
@@ -57,17 +63,27 @@ final class HistoryPurge {
             return;
         }
         if (keptFrom < 0) {
-            keptFrom = directory.openLogIndex();
+            long open = directory.openLogIndex();
+            if (directory.logIndex() != LogFiles.NO_LOG && !isOfLaterTerm(open)) {
+                // The log writer is behind: the newest file is still that of the old term.
+                return;
+            }
+            keptFrom = open;
             member.snapshots().purge().purgeBefore(keptFrom);
         }
         long snapshot = member.snapshots().latestIndex();
-        if (snapshot < keptFrom || directory.logIndex() < keptFrom) {
+        if (snapshot < Math.max(keptFrom, appliedAtStart) || directory.logIndex() < keptFrom) {
             step = member.snapshots().request();
         } else {
             directory.purge(snapshot);
             LOG.info("event=history_purged before_index={}", keptFrom);
             done.complete(null);
         }
+    }
+
+    private boolean isOfLaterTerm(long index) {
+        TermIndex entry = member.division().getRaftLog().getTermIndex(index);
+        return entry != null && entry.getTerm() > term;
     }
 
     private void endTerm() {

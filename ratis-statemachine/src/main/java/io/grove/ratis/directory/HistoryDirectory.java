@@ -261,7 +261,12 @@ public final class HistoryDirectory {
             }
         }
         clear(storage.directory());
-        DurableFiles.force(files.snapshots());
+        // Without these syncs, a power failure could bring the deleted files back.
+        for (Path changed : List.of(files.snapshots(), files.log(), files.kept())) {
+            if (Files.isDirectory(changed)) {
+                DurableFiles.force(changed);
+            }
+        }
     }
 
     /** Deletes the history in a data directory. */

@@ -293,6 +293,18 @@ public final class MemberCore {
         return state.roots().all();
     }
 
+    /**
+     * Drops the states before the current one, and starts to release the stored results of this member's clients
+     * without a session. Returns the current state.
+     */
+    public MachineState forgetEarlierValues() {
+        return state.computeLocked(() -> {
+            writes.sessionless().releaseResults();
+            state.forgetEarlierStates();
+            return state.current();
+        });
+    }
+
     /** Whether this member may serve SESSION reads: it has contact with a leader, or had until a moment ago. */
     public boolean isInContact() {
         return contact.isInContact();

@@ -260,7 +260,8 @@ final class StreamWatches {
         for (Watch asked : rearm.watches()) {
             boolean isRegistered = isRegistered(asked);
             granted += isRegistered ? 0 : 1;
-            WatchEventType type = asked.mode().isOneShot() ? asked.missed(current.tree(), access, rearm.seenZxid()) : null;
+            WatchEventType type =
+                    asked.mode().isOneShot() ? asked.missed(current.tree(), access, rearm.seenZxid()) : null;
             if (type != null) {
                 fired.add(new WatchEvent(UNKNOWN_ZXID, type, asked.path(), List.of(), null));
             } else if (!isRegistered) {

@@ -177,6 +177,12 @@ public final class LocalState implements AppliedListener {
         roots.reset(state);
     }
 
+    /** Drops the states before the current one, also the pinned ones. Needs the lock. */
+    public void forgetEarlierStates() {
+        assert lock.isHeldByCurrentThread();
+        roots.reset(current);
+    }
+
     private void runWaits(MachineState state) {
         for (ZxidWait wait = waits.peek(); wait != null && wait.zxid() <= state.zxid(); wait = waits.peek()) {
             waits.remove();

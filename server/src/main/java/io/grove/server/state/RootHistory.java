@@ -120,7 +120,7 @@ public final class RootHistory {
         return Math.max(CHANGE_BYTES, LEVEL_BYTES * path.depth());
     }
 
-    /** The state was replaced; earlier ones are unknown. */
+    /** Keeps only this state, which is the current one or replaces it. */
     synchronized void reset(MachineState state) {
         states.clear();
         pins.clear();

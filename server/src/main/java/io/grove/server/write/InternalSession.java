@@ -164,18 +164,23 @@ public final class InternalSession {
             isOpeningSent = !Repetition.isDue(ticksSinceOpening);
         }
         flush();
-        releaseResults();
+        releaseLargeResults();
     }
 
-    /** Only a later write releases results, so a barrier follows a burst of writes that has left large ones. */
-    private void releaseResults() {
+    /** Releases the large results that a burst of writes has left. */
+    private void releaseLargeResults() {
         Session session = state.current().sessions().find(sessionId);
         if (session != null
                 && numbered.isEmpty()
                 && forwarder.hasTarget()
                 && HeapBytes.ofResults(session) > IDLE_RESULTS_BYTES) {
-            submit(new Write(Caller.ENSEMBLE, new Command.Barrier(), applied -> {}, () -> {}));
+            releaseResults();
         }
+    }
+
+    /** Proposes a barrier, because only a later write releases the results of the completed ones. */
+    public void releaseResults() {
+        submit(new Write(Caller.ENSEMBLE, new Command.Barrier(), applied -> {}, () -> {}));
     }
 
     /** Opens the session if there is none, and sends the waiting writes. */

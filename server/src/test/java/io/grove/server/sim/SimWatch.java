@@ -92,7 +92,8 @@ final class SimWatch {
     void events(long frameZxid, List<WatchEvent> events, Caller caller, long restoredZxid, long bytesAhead) {
         assertThat(hasFired).as("ONE_SHOT_FIRES_ONCE: %s", this).isFalse();
         hasFired = watch.mode().isOneShot();
-        List<Oracle.Expected> missed = expectedUpTo(frameZxid, frameZxid, caller).events();
+        List<Oracle.Expected> missed =
+                expectedUpTo(frameZxid, frameZxid, caller).events();
         if (events.stream().anyMatch(event -> event.type() == WatchEventType.RESYNC)) {
             assertThat(events).hasSize(1);
             boolean isForgotten = seenZxid < restoredZxid || (!isLive && oracle.isForgotten(seenZxid, frameZxid));
@@ -110,7 +111,8 @@ final class SimWatch {
             boolean isLaterReplay = !isLive
                     && LongStream.rangeClosed(frameZxid + 1, oracle.zxid())
                             .filter(zxid -> oracle.changedAcl(zxid) != null)
-                            .anyMatch(zxid -> came.equals(expectedUpTo(frameZxid, zxid, caller).events()));
+                            .anyMatch(zxid -> came.equals(
+                                    expectedUpTo(frameZxid, zxid, caller).events()));
             if (!isLaterReplay) {
                 assertThat(came).as("EVENTS_ONCE_IN_ORDER: %s", this).isEqualTo(missed);
             }
@@ -150,7 +152,8 @@ final class SimWatch {
                         z, WatchEventType.RESYNC, watch.path().value()));
             }
             for (Oracle.WatchableChange occurrence : oracle.awaited(watch, z)) {
-                if (caller.may(Permission.READ, occurrence.acl()) && (isLive || !isRestricted(occurrence.event(), replayZxid, caller))) {
+                if (caller.may(Permission.READ, occurrence.acl())
+                        && (isLive || !isRestricted(occurrence.event(), replayZxid, caller))) {
                     expected.add(occurrence.event());
                 }
                 if (watch.mode().isOneShot()) {

@@ -346,7 +346,8 @@ class WatchAclTest {
         assertThat(applied.result()).isNotInstanceOf(Result.Failure.class);
         List<Change> changes = new ArrayList<>(applied.changes());
         if (command instanceof Command.SetAcl set) {
-            changes.add(new Change.AclChanged(set.path(), set.acl(), state.tree().find(set.path()).acl()));
+            changes.add(new Change.AclChanged(
+                    set.path(), set.acl(), state.tree().find(set.path()).acl()));
         }
         state = applied.next();
         states.put(state.zxid(), state);

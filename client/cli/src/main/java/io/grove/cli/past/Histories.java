@@ -24,9 +24,9 @@ public interface Histories {
     Past ofFiles(Path source, Consumer<String> remarks);
 
     /**
-     * Makes each member erase all deleted and overwritten data from its disk.
+     * Makes each member erase all deleted and overwritten data from its memory and disk.
      *
-     * @return a line for each member that has not done so
+     * @return a line for each reason why the purge is incomplete
      */
     List<String> purge(ClientConfig config, Consumer<String> remarks);
 

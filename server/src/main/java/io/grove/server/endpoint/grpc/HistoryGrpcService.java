@@ -1,7 +1,6 @@
 package io.grove.server.endpoint.grpc;
 
 import io.grove.access.Duty;
-import io.grove.api.internal.health.SizedLimits;
 import io.grove.history.HistoryException;
 import io.grove.history.HistoryWriter;
 import io.grove.history.KeptHistory;
@@ -18,14 +17,11 @@ import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
  * Streams and purges this member's history. For callers with the duty BACKUP, it only copies bytes, which the client
@@ -114,28 +110,7 @@ final class HistoryGrpcService extends HistoryServiceGrpc.HistoryServiceImplBase
     public void purgeHistory(PurgeHistoryRequest request, StreamObserver<PurgeHistoryResponse> observer) {
         calls.run(Operation.PURGE_HISTORY, Duty.MEMBERS, false, observer, (caller, response) -> {
             services.audit().done(caller, SessionId.NONE, Operation.PURGE_HISTORY);
-            long limitMs = SizedLimits.purge(services.core().state().footprint().bytes())
-                    .toMillis();
-            try {
-                // The requested Raft term is capped at the current term, because a future term would make this member
-                // resign one leadership after another.
-                services.history()
-                        .get()
-                        .purge(
-                                Math.min(
-                                        request.getTerm(),
-                                        services.log().status().term()),
-                                limitMs)
-                        .get();
-            } catch (ExecutionException e) {
-                Throwable cause = e.getCause();
-                throw new IOException(
-                        "the purge has not finished" + (cause instanceof TimeoutException ? " in time" : ": " + cause),
-                        e);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new InterruptedIOException("the member is stopping");
-            }
+            new MemberPurge(services).run(request);
             response.put(PurgeHistoryResponse.getDefaultInstance());
         });
     }
