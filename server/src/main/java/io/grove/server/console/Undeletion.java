@@ -39,6 +39,7 @@ final class Undeletion {
         UNREADABLE,
         EPHEMERAL,
         POLICY_CHANGED,
+        ACL_CHANGED,
         TOO_LARGE,
         BEGAN_EARLIER,
         HIDDEN_HASHES,
@@ -162,10 +163,21 @@ final class Undeletion {
      * would gain access.
      */
     private boolean mayBeExposed(ZnodePath top) {
-        AccessTable then = kept.state().access();
-        for (Map.Entry<ZnodePath, PathMode> path : then.paths()) {
+        long checked = kept.now().access().version();
+        for (KeptState step : steps.reversed()) {
+            AccessTable then = step.state().access();
+            if (then.version() != checked && hasClosedPathAround(then, top)) {
+                return true;
+            }
+            checked = then.version();
+        }
+        return false;
+    }
+
+    private static boolean hasClosedPathAround(AccessTable policy, ZnodePath top) {
+        for (Map.Entry<ZnodePath, PathMode> path : policy.paths()) {
             if (path.getValue() == PathMode.CLOSED && (path.getKey().isWithin(top) || top.isWithin(path.getKey()))) {
-                return then.version() != kept.now().access().version();
+                return true;
             }
         }
         return false;
@@ -206,6 +218,9 @@ final class Undeletion {
             return Obstacle.TOO_LARGE;
         }
         Znode last = lastOf(path, znode);
+        if (!last.acl().equals(znode.acl())) {
+            return Obstacle.ACL_CHANGED;
+        }
         long version = UndeleteRules.firstVersion(znode.version(), last.version(), last.version() == znode.version());
         if (Math.max(version, last.createCount()) > FirstNumbers.MAX) {
             return Obstacle.NUMBERS;

@@ -9,6 +9,7 @@ import io.grove.server.testing.Browser;
 import io.grove.server.testing.TestEnsemble;
 import io.grove.tree.FirstNumbers;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -184,6 +185,22 @@ class UndeletePageTest {
         root.change("{'setMode':{'path':'/reopened/secret','mode':'PATH_MODE_OPEN'}}");
 
         assertThat(plan("/reopened").toString()).contains("policy_changed").doesNotContain("operations");
+    }
+
+    @Test
+    void protectionThatWasAddedBetweenDeletionStepsIsLeftToTheCommandLine() throws Exception {
+        for (String path : List.of("/narrowed", "/interim")) {
+            create(path, "");
+            create(path + "/first", "");
+            delete(path + "/first");
+        }
+        root.call("TreeService/SetAcl", "{'path':'/narrowed'," + acl(ANYONE.formatted(READ)) + "}");
+        assertThat(obstacle("/narrowed")).isEqualTo("acl_changed");
+
+        root.change("{'setMode':{'path':'/interim','mode':'PATH_MODE_CLOSED'}}");
+        delete("/interim");
+        root.change("{'setMode':{'path':'/interim','mode':'PATH_MODE_OPEN'}}");
+        assertThat(plan("/interim").toString()).contains("policy_changed").doesNotContain("operations");
     }
 
     @Test

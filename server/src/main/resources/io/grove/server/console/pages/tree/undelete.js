@@ -35,6 +35,7 @@ const obstacles = {
   unkept: "The member no longer has the state before the deletion in memory, or you have no permission to read it.",
   unreadable: "You have no permission to read part of the subtree.",
   policy_changed: "The subtree was under a closed path, and the access policy has changed since the deletion.",
+  acl_changed: "An ACL in the subtree was changed during the deletion.",
   too_large: "The subtree is too large for one transaction.",
   began_earlier: "The deletion may have begun before the oldest state in the member's memory.",
   hidden_hashes: "The subtree's ACLs contain password hashes that are hidden from you.",
