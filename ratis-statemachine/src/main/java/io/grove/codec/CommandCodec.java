@@ -36,6 +36,7 @@ final class CommandCodec {
             case Multi multi -> entry.setMulti(multi(multi));
             case OpenSession open -> entry.setOpenSession(SessionCodec.encode(open));
             case AttachSession attach -> entry.setAttachSession(SessionCodec.encode(attach));
+            case Command.ReplaceSessionSecret replace -> entry.setReplaceSessionSecret(SessionCodec.encode(replace));
             case CloseSession close -> entry.setCloseSession(SessionCodec.encode(close));
             case Linger linger -> entry.setLinger(SessionCodec.encode(linger));
             case Command.JoinTenant join -> entry.setJoinTenant(SessionCodec.encode(join));
@@ -62,6 +63,7 @@ final class CommandCodec {
             case MULTI -> multi(entry.getMulti());
             case OPEN_SESSION -> SessionCodec.decode(entry.getOpenSession());
             case ATTACH_SESSION -> SessionCodec.decode(entry.getAttachSession());
+            case REPLACE_SESSION_SECRET -> SessionCodec.decode(entry.getReplaceSessionSecret());
             case CLOSE_SESSION -> SessionCodec.decode(entry.getCloseSession());
             case LINGER -> SessionCodec.decode(entry.getLinger());
             case JOIN_TENANT -> SessionCodec.decode(entry.getJoinTenant());

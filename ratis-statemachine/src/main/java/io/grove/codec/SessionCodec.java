@@ -6,6 +6,7 @@ import io.grove.command.Command.CloseSession;
 import io.grove.command.Command.JoinTenant;
 import io.grove.command.Command.Linger;
 import io.grove.command.Command.OpenSession;
+import io.grove.command.Command.ReplaceSessionSecret;
 import io.grove.log.v1.AttachSessionEntry;
 import io.grove.log.v1.CloseReasonEntry;
 import io.grove.log.v1.CloseSessionEntry;
@@ -13,6 +14,7 @@ import io.grove.log.v1.JoinTenantEntry;
 import io.grove.log.v1.LabelEntry;
 import io.grove.log.v1.LingerEntry;
 import io.grove.log.v1.OpenSessionEntry;
+import io.grove.log.v1.ReplaceSessionSecretEntry;
 import io.grove.tree.SessionId;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,6 +82,22 @@ final class SessionCodec {
         Strict.rejectUnknownFields(entry);
         return new AttachSession(
                 SessionId.of(entry.getSessionId()), entry.getSecretHash().toByteArray());
+    }
+
+    static ReplaceSessionSecretEntry encode(ReplaceSessionSecret replace) {
+        return ReplaceSessionSecretEntry.newBuilder()
+                .setSessionId(replace.sessionId().value())
+                .setOldHash(Strict.bytes(replace.oldHash()))
+                .setNewHash(Strict.bytes(replace.newHash()))
+                .build();
+    }
+
+    static ReplaceSessionSecret decode(ReplaceSessionSecretEntry entry) throws FormatException {
+        Strict.rejectUnknownFields(entry);
+        return new ReplaceSessionSecret(
+                SessionId.of(entry.getSessionId()),
+                entry.getOldHash().toByteArray(),
+                entry.getNewHash().toByteArray());
     }
 
     static CloseSessionEntry encode(CloseSession close) {

@@ -320,6 +320,21 @@ public sealed interface Command {
     }
 
     /**
+     * Replaces the secret of a session, whose connection stays attached; has no effect if the session already has the
+     * new secret. From feature level 3 on.
+     *
+     * @param sessionId the session
+     * @param oldHash SHA-256 of the secret that the session must still have
+     * @param newHash SHA-256 of the new secret
+     */
+    record ReplaceSessionSecret(SessionId sessionId, byte[] oldHash, byte[] newHash) implements Command {
+        @Override
+        public long encodedBytesMax() {
+            return EncodedBytes.FIELDS + EncodedBytes.ofData(oldHash) + EncodedBytes.ofData(newHash);
+        }
+    }
+
+    /**
      * Closes a session and deletes its ephemerals, at one zxid.
      *
      * @param sessionId the session

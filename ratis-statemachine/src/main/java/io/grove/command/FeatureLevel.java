@@ -16,11 +16,14 @@ public final class FeatureLevel {
      */
     public static final int ACCESS = 2;
 
+    /** Adds the command that replaces a session's secret. */
+    public static final int SESSION_SECRETS = 3;
+
     /** The level that every supported release knows. A leader raises a lower level to this one by itself. */
     public static final int BASELINE = ACCESS;
 
     /** The highest level that this release supports. */
-    public static final int KNOWN = ACCESS;
+    public static final int KNOWN = SESSION_SECRETS;
 
     private FeatureLevel() {}
 

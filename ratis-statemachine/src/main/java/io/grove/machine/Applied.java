@@ -64,6 +64,7 @@ public record Applied(
             case Command.SetQuota _, Command.Multi _, Command.Check _, Command.CheckNotExists _ -> null;
             case Command.ReadStat _, Command.ReadData _, Command.ReadChildren _, Command.OpenSession _ -> null;
             case Command.AttachSession _, Command.CloseSession _, Command.Linger _, Command.JoinTenant _ -> null;
+            case Command.ReplaceSessionSecret _ -> null;
             case Command.Reap _, Command.PublishConfig _, Command.RaiseFeatureLevel _, Command.ChangeAccess _ -> null;
             case Command.Move _, Command.MoveTenant _, Command.Barrier _ -> null;
         };

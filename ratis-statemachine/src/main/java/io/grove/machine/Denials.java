@@ -117,6 +117,7 @@ public record Denials(MachineState state, Access access) {
             // Clients log a barrier only in place of a malformed write.
             case Command.Barrier _ -> access.caller().isSuper();
             case Command.OpenSession _, Command.AttachSession _, Command.Linger _, Command.JoinTenant _ -> true;
+            case Command.ReplaceSessionSecret _ -> true;
             case Command.Reap _, Command.PublishConfig _ -> true;
         };
     }

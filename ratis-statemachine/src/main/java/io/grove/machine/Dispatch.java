@@ -24,7 +24,8 @@ public final class Dispatch {
             return handler.feature(command);
         }
 
-        @Nullable Denial denial(Access access) {
+        @Nullable
+        Denial denial(Access access) {
             return handler.denial(access, command);
         }
 
@@ -61,6 +62,7 @@ public final class Dispatch {
                 new Bound<>(read, new ReadHandler<>(Feature.BASIC, Dispatch::unreadable, ReadHandler::children));
             case Command.OpenSession open -> new Bound<>(open, new OpenSessionHandler());
             case Command.AttachSession attach -> new Bound<>(attach, new AttachSessionHandler());
+            case Command.ReplaceSessionSecret replace -> new Bound<>(replace, new ReplaceSessionSecretHandler());
             case Command.CloseSession close -> new Bound<>(close, new CloseSessionHandler());
             case Command.Linger linger -> new Bound<>(linger, new LingerHandler());
             case Command.JoinTenant join -> new Bound<>(join, new TenantHandler());
@@ -107,7 +109,7 @@ public final class Dispatch {
             case Command.CloseSession _, Command.Linger _, Command.JoinTenant _ -> checkAndApply(draft, command);
             case Command.Reap _, Command.PublishConfig _, Command.RaiseFeatureLevel _ -> checkAndApply(draft, command);
             case Command.ChangeAccess _, Command.Move _, Command.MoveTenant _ -> checkAndApply(draft, command);
-            case Command.Barrier _ -> checkAndApply(draft, command);
+            case Command.ReplaceSessionSecret _, Command.Barrier _ -> checkAndApply(draft, command);
         };
     }
 
@@ -132,6 +134,7 @@ public final class Dispatch {
             case Command.Delete _, Command.DeleteTree _, Command.SetQuota _, Command.Multi _, Command.Check _ -> false;
             case Command.CheckNotExists _, Command.ReadStat _, Command.ReadData _, Command.ReadChildren _ -> false;
             case Command.OpenSession _, Command.AttachSession _, Command.CloseSession _, Command.Linger _ -> false;
+            case Command.ReplaceSessionSecret _ -> false;
             case Command.JoinTenant _, Command.Reap _, Command.PublishConfig _, Command.RaiseFeatureLevel _ -> false;
             case Command.ChangeAccess _, Command.Move _, Command.MoveTenant _, Command.Barrier _ -> false;
         };

@@ -147,6 +147,7 @@ final class MoveHandler implements Handler<Command.Move> {
             case Command.SetAcl _, Command.SetQuota _, Command.Multi _, Command.Check _ -> true;
             case Command.CheckNotExists _, Command.ReadStat _, Command.ReadData _, Command.ReadChildren _ -> true;
             case Command.AttachSession _, Command.Linger _, Command.JoinTenant _, Command.Reap _ -> true;
+            case Command.ReplaceSessionSecret _ -> true;
             case Command.MoveTenant _ -> true;
         };
     }

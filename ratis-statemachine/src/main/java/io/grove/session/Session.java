@@ -9,7 +9,7 @@ import java.util.Arrays;
  * heartbeats, and closes the session through the log (EXPIRE_ONLY_BY_LOG). Immutable.
  *
  * @param id its id
- * @param terms the command that opened it
+ * @param terms the command that opened it, with its current secret
  * @param attachEpoch how often it was opened, attached, or kept for a client that announced its absence (linger);
  *     writes under an older epoch are rejected
  * @param lingerMs how long its client announced it would be away, in milliseconds; 0 if it did not, or has returned
@@ -81,6 +81,13 @@ public record Session(
      */
     public Session attached() {
         return new Session(id, terms, attachEpoch + 1, 0, window, tenant);
+    }
+
+    /** This session with another secret. */
+    public Session withSecretHash(byte[] hash) {
+        Command.OpenSession changed =
+                new Command.OpenSession(timeoutMs(), hash, clientName(), terms.labels(), ephemeralsMax(), isInternal());
+        return new Session(id, changed, attachEpoch, lingerMs, window, tenant);
     }
 
     /** This session with a new record of its applied writes. */

@@ -41,7 +41,8 @@ final class LogGoldenTest {
                 "log-v1-move-tenant",
                 "log-v1-first-numbers",
                 "log-v1-tenants",
-                "log-v1-add");
+                "log-v1-add",
+                "log-v1-session-secret");
     }
 
     @ParameterizedTest
@@ -52,6 +53,7 @@ final class LogGoldenTest {
         writeIfMissing("log-v1-add", Command.Add.class);
         writeIfMissing("log-v1-move", Command.Move.class);
         writeIfMissing("log-v1-move-tenant", Command.MoveTenant.class);
+        writeIfMissing("log-v1-session-secret", Command.ReplaceSessionSecret.class);
         Batch first = new Batch(
                 1_750_000_000_123L,
                 Samples.envelopes().stream()

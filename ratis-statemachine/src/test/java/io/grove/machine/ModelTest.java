@@ -80,6 +80,8 @@ final class ModelTest {
         reachable.remove(Command.MoveTenant.class.getSimpleName());
         // The model has no policy; RandomPolicyTest has a model of its own.
         reachable.remove(Command.ChangeAccess.class.getSimpleName());
+        // The model's secrets are constant; SessionHandlersTest covers their replacement.
+        reachable.remove(Command.ReplaceSessionSecret.class.getSimpleName());
         // TenantsTest covers tenants.
         reachable.remove(Command.JoinTenant.class.getSimpleName());
         // The state machine never returns this error code. Only the client endpoints do, when they return a result for

@@ -118,8 +118,12 @@ final class RandomCommands {
             case 0 -> new Command.Linger(session(state), random.nextInt(9_000), 1 + random.nextInt(3));
             case 1 -> new Command.PublishConfig(new byte[random.nextInt(2)]);
             case 2 -> new Command.RaiseFeatureLevel(FeatureLevel.KNOWN);
-            default -> new Command.Barrier();
+            default -> random.nextBoolean() ? new Command.Barrier() : replaceSecret(state);
         };
+    }
+
+    private Command replaceSecret(MachineState state) {
+        return new Command.ReplaceSessionSecret(session(state), new byte[] {1}, new byte[] {2});
     }
 
     private Command reap(MachineState state) {

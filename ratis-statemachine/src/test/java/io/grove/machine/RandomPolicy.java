@@ -87,7 +87,7 @@ final class RandomPolicy {
                 table,
                 state.zxid(),
                 state.timeMs(),
-                FeatureLevel.ACCESS);
+                FeatureLevel.KNOWN);
     }
 
     /** Whether the path is open, or a role of the caller has a grant at or above it. */

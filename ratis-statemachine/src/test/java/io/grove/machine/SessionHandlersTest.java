@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grove.command.Change;
 import io.grove.command.Command;
 import io.grove.command.ErrorCode;
+import io.grove.command.FeatureLevel;
 import io.grove.command.Result;
 import io.grove.tree.Acl;
 import io.grove.tree.CreateMode;
@@ -46,6 +47,42 @@ class SessionHandlersTest {
         assertRejected(
                 run.resultOf(new Command.AttachSession(new SessionId(99), wrong)), ErrorCode.SESSION_EXPIRED, "");
         assertThat(run.session(id).attachEpoch()).isEqualTo(1);
+    }
+
+    @Test
+    void onlyTheFirstReplacementOfASecretApplies() {
+        SessionId id = run.open();
+        byte[] first = {4, 5, 6};
+        Command replace = new Command.ReplaceSessionSecret(id, SECRET, first);
+        run.apply(new Command.RaiseFeatureLevel(FeatureLevel.SESSION_SECRETS));
+
+        assertThat(run.resultOf(replace)).isEqualTo(new Result.Done());
+        assertThat(run.resultOf(replace)).isEqualTo(new Result.Done());
+        assertRejected(
+                run.resultOf(new Command.ReplaceSessionSecret(id, SECRET, new byte[] {7, 8, 9})),
+                ErrorCode.WRONG_SECRET,
+                "");
+        assertRejected(run.resultOf(new Command.AttachSession(id, SECRET)), ErrorCode.WRONG_SECRET, "");
+        assertThat(run.resultOf(new Command.AttachSession(id, first)))
+                .isEqualTo(new Result.SessionAttached(id, 2, 5000, 0));
+    }
+
+    @Test
+    void replacingASecretNeedsItsFeatureLevelTheSessionAndAHashOfTheSameLength() {
+        SessionId id = run.open();
+        byte[] other = {4, 5, 6};
+        run.apply(new Command.RaiseFeatureLevel(FeatureLevel.ACCESS));
+        assertThat(run.resultOf(new Command.ReplaceSessionSecret(id, SECRET, other)))
+                .isInstanceOf(Result.Failure.class);
+        run.apply(new Command.RaiseFeatureLevel(FeatureLevel.SESSION_SECRETS));
+
+        assertRejected(
+                run.resultOf(new Command.ReplaceSessionSecret(new SessionId(99), SECRET, other)),
+                ErrorCode.SESSION_EXPIRED,
+                "");
+        assertRejected(
+                run.resultOf(new Command.ReplaceSessionSecret(id, SECRET, new byte[4])), ErrorCode.BAD_ARGUMENTS, "");
+        assertThat(run.session(id).secretHash()).isEqualTo(SECRET);
     }
 
     @Test

@@ -117,6 +117,7 @@ public final class Samples {
         commands.add(new OpenSession(-1, new byte[0], "", true));
         commands.add(new OpenSession(1, new byte[] {9}, "w", new TreeMap<>(Map.of("zone", "b", "app", "")), 7, false));
         commands.add(new AttachSession(SESSION, new byte[] {4, 5}));
+        commands.add(new Command.ReplaceSessionSecret(SESSION, new byte[] {4, 5}, new byte[] {6, 7}));
         for (CloseReason reason : CloseReason.values()) {
             commands.add(new CloseSession(SESSION, reason, 3));
         }

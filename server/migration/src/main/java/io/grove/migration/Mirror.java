@@ -6,6 +6,7 @@ import io.grove.migration.tree.ForeignTree;
 import io.grove.migration.tree.ForeignZnode;
 import io.grove.migration.tree.ImportedState;
 import io.grove.server.endpoint.zookeeper.QuotaZnodes;
+import io.grove.server.session.MovedPassword;
 import io.grove.server.session.SecretHash;
 import io.grove.server.time.Ticker;
 import io.grove.tree.Acl;
@@ -19,7 +20,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -30,10 +30,6 @@ import org.jspecify.annotations.Nullable;
  * between two calls of {@link #update} is sent once. Every prefix of the edits leaves a valid state.
  */
 final class Mirror implements ForeignTree.Listener {
-    /** ZooKeeper seeds the passwords of sessions with their ids and this number. */
-    private static final long PASSWORD_SEED = 0xB3415C00L;
-
-    private static final int PASSWORD_BYTES = 16;
 
     /**
      * The timeout given to an ended session whose ephemeral ZooKeeper has failed to delete, so that Grove deletes the
@@ -172,12 +168,11 @@ final class Mirror implements ForeignTree.Listener {
     /** Emits a session, unless Grove already has it. */
     private void putSession(long session, Target target) throws IOException {
         if (!sessionTerms.containsKey(session)) {
-            byte[] password = new byte[PASSWORD_BYTES];
-            new Random(session ^ PASSWORD_SEED).nextBytes(password);
+            SessionId id = new SessionId(session);
             MoveEdit.PutSession put = new MoveEdit.PutSession(
-                    new SessionId(session),
+                    id,
                     tree.sessions().getOrDefault(session, TIMEOUT_OF_LOST_MS),
-                    SecretHash.of(password));
+                    SecretHash.of(MovedPassword.derived(id)));
             sessionTerms.put(session, StateDigest.moved(put));
             groveDigest += StateDigest.moved(put);
             target.add(put);

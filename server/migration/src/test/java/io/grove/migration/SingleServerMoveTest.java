@@ -75,8 +75,10 @@ final class SingleServerMoveTest {
             }
             assertThat(moved.get(1, TimeUnit.MINUTES)).as(output.toString()).isZero();
             long session = zk.getSessionId();
+            byte[] derived = zk.getSessionPasswd().clone();
             client.readAt(grove.zookeeperPort("m1"));
 
+            assertThat(zk.getSessionPasswd()).hasSameSizeAs(derived).isNotEqualTo(derived);
             assertThat(zk.exists("/app/lock", false).getEphemeralOwner()).isEqualTo(session);
             assertThat(zk.create("/app/n-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL))
                     .endsWith("02");

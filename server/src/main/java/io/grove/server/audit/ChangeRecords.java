@@ -107,6 +107,7 @@ public record ChangeRecords(String member) {
             case Command.Reap reap -> withChangedPaths(applied, client, operation, detail(before, reap));
             case Command.Check _, Command.CheckNotExists _, Command.ReadStat _, Command.ReadData _ -> List.of();
             case Command.ReadChildren _, Command.JoinTenant _, Command.Barrier _ -> List.of();
+            case Command.ReplaceSessionSecret _ -> List.of();
         };
     }
 
@@ -244,6 +245,7 @@ public record ChangeRecords(String member) {
     private static SessionId session(Command command, SessionId sender) {
         return switch (command) {
             case Command.AttachSession attach -> attach.sessionId();
+            case Command.ReplaceSessionSecret replace -> replace.sessionId();
             case Command.Linger linger -> linger.sessionId();
             case Command.CloseSession close ->
                 close.reason() == Command.CloseReason.KILLED ? SessionId.NONE : close.sessionId();

@@ -1,6 +1,7 @@
 package io.grove.server.pipeline;
 
 import io.grove.command.Command;
+import io.grove.machine.MachineState;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
 import io.grove.server.request.OpenSessionParams;
@@ -12,7 +13,9 @@ import io.grove.server.session.SessionConnection;
 import io.grove.server.session.SessionRegistry;
 import io.grove.server.shares.Owner;
 import io.grove.server.state.LocalState;
+import io.grove.server.time.Ticker;
 import io.grove.server.write.InternalSession;
+import io.grove.session.Session;
 import io.grove.tree.Caller;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,6 +29,7 @@ final class ClientSessions {
     private final SessionRegistry registry;
     private final InternalSession internal;
     private final SecretSource secrets;
+    private final Ticker ticker;
     private final GroveConfig config;
     private final SessionSlots slots;
     private final FailedRestores failedRestores;
@@ -38,6 +42,7 @@ final class ClientSessions {
         this.registry = registry;
         this.internal = internal;
         this.secrets = ports.secrets();
+        this.ticker = ports.ticker();
         this.config = config;
         this.watchCleaner = new WatchCleaner(state, ports.scheduler());
         this.failedRestores = new FailedRestores(ports.ticker());
@@ -135,6 +140,14 @@ final class ClientSessions {
 
     byte[] secret(OpenSessionParams params) {
         return params.secret(secrets.next());
+    }
+
+    /** A random password for a moved session that still has ZooKeeper's password; null for any other session. */
+    @Nullable
+    PasswordOffer passwordOffer(MachineState root, Session session) {
+        return PasswordOffer.isDue(root, session)
+                ? new PasswordOffer(state, internal, ticker, session, secrets.next())
+                : null;
     }
 
     Command.OpenSession opening(OpenSessionParams params, byte[] secret) {

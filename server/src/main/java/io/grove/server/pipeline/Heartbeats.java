@@ -9,6 +9,7 @@ import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply;
 import io.grove.server.request.ServerResponse;
 import io.grove.server.session.ActivityReporter;
+import io.grove.server.session.MovedPassword;
 import io.grove.server.session.Renewal;
 import io.grove.server.session.SecretHash;
 import io.grove.server.session.SessionConnection;
@@ -152,7 +153,7 @@ final class Heartbeats {
         if (session == null) {
             forwarder.sendUnverified(
                     new UnverifiedHeartbeat(credential.sessionId(), SecretHash.of(credential.secret())));
-        } else if (SecretHash.matches(session.secretHash(), credential.secret())) {
+        } else if (MovedPassword.resumes(session, credential.secret())) {
             registry.touch(session.id());
         }
     }

@@ -125,6 +125,7 @@ final class RequestRules {
             case Command.ReadStat _, Command.ReadData _, Command.ReadChildren _ -> checkPath(command.target());
             case Command.OpenSession _, Command.AttachSession _, Command.CloseSession _ -> notOfClients(command);
             case Command.Linger _, Command.JoinTenant _, Command.Reap _ -> notOfClients(command);
+            case Command.ReplaceSessionSecret _ -> notOfClients(command);
             case Command.PublishConfig _, Command.RaiseFeatureLevel _, Command.ChangeAccess _ -> notOfClients(command);
             case Command.Move _, Command.MoveTenant _, Command.Barrier _ -> notOfClients(command);
         };

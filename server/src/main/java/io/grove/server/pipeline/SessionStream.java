@@ -16,6 +16,7 @@ import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply;
 import io.grove.server.request.Request;
 import io.grove.server.request.RequestWeight;
+import io.grove.server.session.MovedPassword;
 import io.grove.server.session.OutboundFrame;
 import io.grove.server.session.SecretHash;
 import io.grove.server.session.SessionConnection;
@@ -46,11 +47,12 @@ public final class SessionStream {
     private final HeldRequests held;
     private final Attacher attacher;
 
-    // The state lock guards the following fields; the volatile one is also read without it.
+    // The state lock guards the following fields; the volatile ones are also read without it.
     private boolean isBegun;
     private boolean isEnded;
     private Proof initial = Proof.NONE;
     private volatile @Nullable StreamRequests requests;
+    private volatile @Nullable PasswordOffer offer;
 
     /** A stream's client: its initial identities, its outbox and its admission share. */
     record Client(ClientKind kind, Caller caller, Owner owner, SessionOutbox outbox, AdmissionController.Share share) {}
@@ -116,7 +118,22 @@ public final class SessionStream {
         heartbeats.received(credential);
         Command.AttachSession attaching =
                 new Command.AttachSession(credential.sessionId(), SecretHash.of(credential.secret()));
-        begin(attaching, applied -> attached(applied, null, lastZxidSeen));
+        WriteCompletion completion = applied -> {
+            if (!isEnded && PasswordOffer.isTakenUp(applied.next(), credential)) {
+                end(ContactMonitor.BEHIND); // The member was too far behind to recognize the new password in time.
+            } else {
+                attached(applied, null, lastZxidSeen);
+            }
+        };
+        if (PasswordOffer.isTakenUp(state.current(), credential)) {
+            begin(MovedPassword.replacing(credential.sessionId(), credential.secret()), _ -> {
+                if (!isEnded) {
+                    propose(attaching, completion);
+                }
+            });
+        } else {
+            begin(attaching, completion);
+        }
     }
 
     private void begin(Command command, WriteCompletion completion) {
@@ -136,7 +153,7 @@ public final class SessionStream {
 
     /** Guarded by the state lock. */
     private void propose(Command command, WriteCompletion completion) {
-        Reply.Rejection rejection = heartbeats.unready(command instanceof Command.AttachSession);
+        Reply.Rejection rejection = heartbeats.unready(!(command instanceof Command.OpenSession));
         if (state.current().move().isRunning()) {
             end(MOVING);
         } else if (rejection == null) {
@@ -197,8 +214,11 @@ public final class SessionStream {
             sessions.reattached();
         }
         begun.identity().expireWith(initial);
+        PasswordOffer offered = client.kind().takesNewSecrets() ? sessions.passwordOffer(root, session) : null;
+        offer = offered;
+        byte[] issued = offered == null ? secret : offered.password();
         outbox.offer(new OutboundFrame.Opened(
-                attached.sessionId(), secret, attached.timeoutMs(), session.ephemeralsMax(), root.zxid()));
+                attached.sessionId(), issued, attached.timeoutMs(), session.ephemeralsMax(), root.zxid()));
         heartbeats.contact().applied(handshake.begunNanos());
         held.run(begun);
     }
@@ -227,6 +247,10 @@ public final class SessionStream {
     public Reply.@Nullable Rejection submit(long xid, long writeNumber, CheckedRequest request) {
         if (held.open() == null && !client.kind().repeatsRequests() && state.computeLocked(held::isPasswordWaiting)) {
             return PasswordRejections.BUSY;
+        }
+        PasswordOffer offered = offer;
+        if (offered != null) {
+            offered.requested();
         }
         Request proof = request.request();
         if ((proof instanceof Request.Authenticate || proof instanceof Request.Identified) && writeNumber == 0) {
@@ -319,6 +343,10 @@ public final class SessionStream {
 
     /** Handles a heartbeat, which is acknowledged with a progress frame once a leader has confirmed it. */
     public void heartbeat() {
+        PasswordOffer offered = offer;
+        if (offered != null) {
+            offered.pinged();
+        }
         StreamRequests attached = requests;
         if (attached != null
                 && !attached.connection().isReleased()
@@ -384,6 +412,7 @@ public final class SessionStream {
     /** Releases all resources of this stream. Guarded by the state lock. */
     private void release() {
         isEnded = true;
+        offer = null;
         held.clear();
         sessions.slots().release(this);
         client.share().releaseAll();

@@ -25,6 +25,11 @@ public enum ClientKind {
         return this == GROVE;
     }
 
+    /** Whether the client keeps the secret in the response to a reconnect, in place of the secret that it has sent. */
+    public boolean takesNewSecrets() {
+        return this == ZOOKEEPER;
+    }
+
     /** Whether the client can read a long result in pages. */
     public boolean readsPages() {
         return this == GROVE;

@@ -170,7 +170,7 @@ public enum Operation {
             case Command.MoveTenant _ -> MOVE_TENANT;
             case Command.Check _, Command.CheckNotExists _, Command.ReadStat _, Command.ReadData _ -> UNKNOWN;
             case Command.ReadChildren _, Command.CloseSession _, Command.JoinTenant _, Command.Reap _ -> UNKNOWN;
-            case Command.PublishConfig _, Command.Barrier _ -> UNKNOWN;
+            case Command.PublishConfig _, Command.ReplaceSessionSecret _, Command.Barrier _ -> UNKNOWN;
         };
     }
 

@@ -198,6 +198,7 @@ public final class Billing {
             case Command.Check _, Command.CheckNotExists _, Command.ReadStat _ -> requests(bytes, 0);
             case Command.OpenSession _, Command.AttachSession _, Command.CloseSession _ -> requests(bytes, 0);
             case Command.Linger _, Command.JoinTenant _, Command.Reap _, Command.PublishConfig _ -> requests(bytes, 0);
+            case Command.ReplaceSessionSecret _ -> requests(bytes, 0);
             case Command.RaiseFeatureLevel _, Command.ChangeAccess _, Command.Move _ -> requests(bytes, 0);
             case Command.MoveTenant _, Command.Barrier _ -> requests(bytes, 0);
         };

@@ -55,6 +55,7 @@ final class ImpliedPaths {
             case Command.Check _, Command.CheckNotExists _, Command.ReadStat _, Command.ReadData _ -> 0;
             case Command.ReadChildren _, Command.OpenSession _, Command.AttachSession _, Command.CloseSession _ -> 0;
             case Command.Linger _, Command.JoinTenant _, Command.Reap _, Command.PublishConfig _ -> 0;
+            case Command.ReplaceSessionSecret _ -> 0;
             case Command.RaiseFeatureLevel _, Command.ChangeAccess _, Command.Move _, Command.MoveTenant _ -> 0;
             case Command.Barrier _ -> 0;
         };

@@ -79,6 +79,7 @@ final class UsedNumbers {
             case Command.Multi multi ->
                 result instanceof Result.Committed committed && canReturn(multi.operations(), committed.results());
             case Command.OpenSession _, Command.AttachSession _, Command.CloseSession _, Command.Linger _ -> false;
+            case Command.ReplaceSessionSecret _ -> false;
             case Command.JoinTenant _, Command.Reap _, Command.PublishConfig _, Command.RaiseFeatureLevel _ -> false;
             case Command.ChangeAccess _, Command.Move _, Command.MoveTenant _, Command.Barrier _ -> false;
         };

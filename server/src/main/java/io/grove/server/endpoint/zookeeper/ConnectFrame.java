@@ -72,13 +72,14 @@ record ConnectFrame(ConnectRequest request, boolean hasReadOnly) {
     }
 
     /** The session to attach to, null for a new one. */
-    @Nullable Credential session() {
+    @Nullable
+    Credential session() {
         return request.getSessionId() == 0
                 ? null
                 : new Credential(new SessionId(request.getSessionId()), password(request));
     }
 
-    /** The response for an open session. A client that attached keeps the password that it presented. */
+    /** The response for an open session. A client that attached keeps its password, unless it gets a new one. */
     ConnectResponse opened(OutboundFrame.Opened opened) {
         return new ConnectResponse(
                 0,

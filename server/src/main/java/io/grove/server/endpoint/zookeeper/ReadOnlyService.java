@@ -15,7 +15,7 @@ import io.grove.server.request.Reply.Rejection;
 import io.grove.server.request.Request;
 import io.grove.server.request.ServerResponse;
 import io.grove.server.security.PasswordGuard;
-import io.grove.server.session.SecretHash;
+import io.grove.server.session.MovedPassword;
 import io.grove.session.Session;
 import io.grove.tree.Caller;
 import io.grove.tree.Identity;
@@ -119,7 +119,7 @@ final class ReadOnlyService {
 
     private boolean isKnown(Credential credential) {
         Session session = services.core().state().sessions().find(credential.sessionId());
-        return session != null && SecretHash.matches(session.secretHash(), credential.secret());
+        return session != null && MovedPassword.resumes(session, credential.secret());
     }
 
     private void checkLater() {

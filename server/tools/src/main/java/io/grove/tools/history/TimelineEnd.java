@@ -3,6 +3,7 @@ package io.grove.tools.history;
 import io.grove.command.MoveProgress;
 import io.grove.history.Mark;
 import io.grove.machine.MachineState;
+import io.grove.server.session.MovedPassword;
 import io.grove.session.Session;
 import io.grove.session.SessionTable;
 import io.grove.tree.TreeWalk;
@@ -27,8 +28,7 @@ record TimelineEnd(Mark mark, SessionTable sessions, MoveProgress move) {
             return true; // A migration brings ZooKeeper's zxids and sessions, so zxid reuse proves nothing.
         }
         for (Session session : later.sessions()) {
-            Session known = sessions.find(session.id());
-            if (session.id().value() <= mark.zxid() && (known == null || !known.hasSecretHash(session.secretHash()))) {
+            if (session.id().value() <= mark.zxid() && !isKnown(session)) {
                 return false;
             }
         }
@@ -51,6 +51,12 @@ record TimelineEnd(Mark mark, SessionTable sessions, MoveProgress move) {
             }
         }
         return false;
+    }
+
+    /** A session is recognized by its secret, which only a session from ZooKeeper can change. */
+    private boolean isKnown(Session session) {
+        Session known = sessions.find(session.id());
+        return known != null && (known.hasSecretHash(session.secretHash()) || MovedPassword.isDerived(known));
     }
 
     private boolean isReused(long zxid, long timeMs) {

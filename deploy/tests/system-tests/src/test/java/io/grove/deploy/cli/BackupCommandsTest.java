@@ -89,7 +89,7 @@ class BackupCommandsTest {
                 .containsPattern(", ensemble [0-9a-f-]{36}\\R");
         assertThat(ok("snapshot", "inspect", file))
                 .containsPattern("format version +1")
-                .containsPattern("feature level +2")
+                .containsPattern("feature level +3")
                 .containsPattern("ensemble +[0-9a-f-]{36}")
                 .containsPattern("data bytes +[0-9]+")
                 .contains(digest);
