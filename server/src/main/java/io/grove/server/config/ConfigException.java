@@ -18,8 +18,7 @@ public final class ConfigException extends Exception {
      */
     public List<String> problemsWithoutUnknownText() {
         return problems.stream()
-                .map(problem -> problem.replaceFirst("(?s)^'.*' is not allowed", "a line is not allowed")
-                        .replaceFirst("(?s)^.* is not a known key", "a line has an unknown key"))
+                .map(problem -> problem.replaceFirst("(?s)^.* is not a known key", "a line has an unknown key"))
                 .toList();
     }
 

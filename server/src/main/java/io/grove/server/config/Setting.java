@@ -1,5 +1,6 @@
 package io.grove.server.config;
 
+import io.grove.api.internal.text.Secrets;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
@@ -22,8 +23,6 @@ public record Setting<T>(
         Function<String, T> parser,
         String meaning,
         boolean isSecret) {
-    private static final String HIDDEN = "(hidden)";
-
     /** A key whose value may be shown. */
     Setting(String key, @Nullable String byDefault, String allowed, Function<String, T> parser, String meaning) {
         this(key, byDefault, allowed, parser, meaning, false);
@@ -39,9 +38,9 @@ public record Setting<T>(
         return new Setting<>(key, byDefault, allowed, parser, meaning, true);
     }
 
-    /** Returns a value for display, hidden if the setting is a secret. */
+    /** Returns a value for display, hidden if the setting is a secret or the value looks like one. */
     String shown(String text) {
-        return isSecret && !text.isEmpty() ? HIDDEN : text;
+        return isSecret && !text.isEmpty() ? Secrets.HIDDEN : Secrets.shown(text);
     }
 
     /** The environment variable that sets it. */

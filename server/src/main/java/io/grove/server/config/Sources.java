@@ -31,20 +31,23 @@ final class Sources {
 
     void readFlags(List<String> arguments) {
         Map<String, String> seen = new HashMap<>();
-        for (String argument : arguments) {
+        for (int i = 0; i < arguments.size(); i++) {
+            String argument = arguments.get(i);
             int equals = argument.indexOf('=');
             if (!argument.startsWith("--") || equals < 3) {
-                values.problem("argument '" + argument + "' is not allowed; allowed: --key=value; from: flag");
+                // Anything but a flag's name may be the value of the flag before it, such as a password.
+                String which = argument.matches("--[\\w.-]*") ? "'" + argument + "'" : String.valueOf(i + 1);
+                values.problem("argument " + which + " is not allowed; allowed: --key=value; from: flag");
                 continue;
             }
             String key = key(argument.substring(2, equals));
             String text = argument.substring(equals + 1);
             if (seen.put(key, text) != null) {
-                values.problem(shown(key, text) + " is not allowed; allowed: each key once; from: flag --" + key);
+                values.problem(shown(key, text) + " is not allowed; allowed: each key once; from: flag --" + name(key));
             } else if (key.equals(FILE_KEY)) {
                 file = Values.content(text);
             } else {
-                take(key, text, "flag --" + key);
+                take(key, text, "flag --" + name(key));
             }
         }
     }
@@ -133,7 +136,7 @@ final class Sources {
         }
         int equals = line.indexOf('=');
         if (equals < 1) {
-            values.problem("'" + line + "' is not allowed; allowed: key=value, or # and a comment; from: " + origin);
+            values.problem("a line is not allowed; allowed: key=value, or # and a comment; from: " + origin);
             return;
         }
         String key = key(line.substring(0, equals));
@@ -157,7 +160,7 @@ final class Sources {
         if (isQuoted || !comment.find()) {
             return text;
         }
-        values.problem(key
+        values.problem(name(key)
                 + " has a comment after its value; allowed: a comment on a separate line, or quotes around a value"
                 + " with ' #'; from: "
                 + origin);
@@ -173,19 +176,21 @@ final class Sources {
         String near = Spelling.nearest(key, keys, 4);
         String hint =
                 near == null ? "see docs/reference/configuration.md for the valid keys;" : "did you mean " + near + "?";
-        values.problem(shown(key, text) + " is not a known key; " + hint + " from: " + origin);
+        values.problem(name(key) + " is not a known key; " + hint + " from: " + origin);
     }
 
-    /** Formats a key and value for display. A secret's value is hidden, even if the key is misspelled. */
+    /** Formats a key and value for display. The value of an unknown key is left out, because it may be a secret. */
     private static String shown(String key, String text) {
-        List<String> keys = Settings.ALL.stream().map(Setting::key).toList();
-        String meant = Spelling.nearest(key, keys, 4);
-        return key + "="
-                + Settings.ALL.stream()
-                        .filter(setting -> setting.key().equals(meant))
-                        .findFirst()
-                        .map(setting -> setting.shown(text))
-                        .orElse(text);
+        return Settings.ALL.stream()
+                .filter(setting -> setting.key().equals(key))
+                .findFirst()
+                .map(setting -> key + "=" + setting.shown(text))
+                .orElse(name(key));
+    }
+
+    /** A key for display. After a wrong separator, such as ':', the rest is the beginning of a value that has a '='. */
+    private static String name(String key) {
+        return key.replaceFirst("(?s)[\\s:].*", " ...");
     }
 
     private static @Nullable Setting<?> byVariable(String name) {

@@ -230,8 +230,7 @@ class ConfigLoaderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"c:4318", "grpc://c", "http://", "http://c d", "http://u@c", "http://c/?k=1", "http://c:70000"})
+    @ValueSource(strings = {"c:4318", "grpc://c", "http://", "http://c d", "http://c:70000"})
     void rejectsACollectorThatIsNoPlainUrl(String url) {
         rejectsAValueWithOneLineThatListsAllowedValues("tracing.endpoint=" + url, Settings.TRACING_ENDPOINT.allowed());
     }
@@ -319,15 +318,38 @@ class ConfigLoaderTest {
                 .startsWith("admin.password=(hidden) is not allowed");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--tracing.endpoint=http://ann:hunter2@c",
+                "--tracing.endpoint=http://c/?key=hunter2",
+                "--tick=ann:hunter2@c",
+                "--ssl.keyStore.password=hunter2",
+                "--admin.password:hunter2=",
+                "hunter2"
+            })
+    void noProblemRepeatsAMisplacedSecret(String argument) throws IOException {
+        Path file = Files.writeString(directory.resolve("member.properties"), argument.replaceFirst("^--", ""));
+
+        assertThat(problems(with(argument), Map.of()))
+                .singleElement()
+                .asString()
+                .doesNotContain("hunter2");
+        assertThat(problems(with("--config=" + file), Map.of()))
+                .singleElement()
+                .asString()
+                .doesNotContain("hunter2");
+    }
+
     @Test
     void rejectsUnknownKeysAndMalformedArguments() {
         assertThat(problems(with("--sesion.timeout.min=2s", "--colour=blue", "tick=1s", "--tick"), Map.of()))
                 .containsExactly(
-                        "sesion.timeout.min=2s is not a known key; did you mean session.timeout.min?"
+                        "sesion.timeout.min is not a known key; did you mean session.timeout.min?"
                                 + " from: flag --sesion.timeout.min",
-                        "colour=blue is not a known key; see docs/reference/configuration.md for the valid keys;"
+                        "colour is not a known key; see docs/reference/configuration.md for the valid keys;"
                                 + " from: flag --colour",
-                        "argument 'tick=1s' is not allowed; allowed: --key=value; from: flag",
+                        "argument " + (with().size() + 3) + " is not allowed; allowed: --key=value; from: flag",
                         "argument '--tick' is not allowed; allowed: --key=value; from: flag");
     }
 
@@ -426,8 +448,8 @@ class ConfigLoaderTest {
         Path file = file("tick 100ms");
 
         assertThat(problems(with("--config=" + file), Map.of()))
-                .containsExactly("'tick 100ms' is not allowed; allowed: key=value, or # and a comment; from: file "
-                        + file + " line 1");
+                .containsExactly("a line is not allowed; allowed: key=value, or # and a comment; from: file " + file
+                        + " line 1");
     }
 
     @Test
