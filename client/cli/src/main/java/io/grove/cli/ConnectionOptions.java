@@ -106,6 +106,9 @@ public final class ConnectionOptions {
      */
     private final Map<String, String> environment;
 
+    /** The context of a command's second ensemble, if these options are for that ensemble. */
+    private @Nullable String secondContext;
+
     private @Nullable Chosen chosen;
 
     /** The cached content of the credentials file, which may be a pipe that can be read only once. */
@@ -136,11 +139,19 @@ public final class ConnectionOptions {
     private Chosen chosen() {
         if (chosen == null) {
             try {
-                chosen = Contexts.choose(environment, context, servers != null);
+                chosen = secondContext == null
+                        ? Contexts.choose(
+                                environment,
+                                context,
+                                servers == null ? List.of() : servers.get().members())
+                        : Contexts.chooseSecond(environment, secondContext);
             } catch (ContextException e) {
                 throw wrongUsage(String.valueOf(e.getMessage()));
             }
             warnings(chosen.variables()).forEach(this::warn);
+            if (credentials == null && credentialsFile == null && !tokens.isGiven()) {
+                chosen.withheld().forEach(this::warn);
+            }
         }
         return chosen;
     }
@@ -206,11 +217,11 @@ public final class ConnectionOptions {
                         || field.getDeclaringClass() == TokenOptions.class);
     }
 
-    /** Options for the ensemble of the named context, with the same zone and timeouts. */
+    /** Options for a command's second ensemble, which a context names, with the same zone and timeouts. */
     public ConnectionOptions ofContext(String name) {
         ConnectionOptions other = new ConnectionOptions(environment);
         other.command = command;
-        other.context = name;
+        other.secondContext = name;
         other.zone = zone;
         other.timeout = timeout;
         other.waiting = waiting;

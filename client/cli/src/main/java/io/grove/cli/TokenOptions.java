@@ -40,11 +40,14 @@ final class TokenOptions {
      */
     Optional<TokenSource> source(boolean hasCredentials, Map<String, String> variables) {
         if (source == null) {
-            source = file != null || command != null
-                    ? ofFlags(hasCredentials)
-                    : hasCredentials ? null : ofVariables(variables);
+            source = isGiven() ? ofFlags(hasCredentials) : hasCredentials ? null : ofVariables(variables);
         }
         return Optional.ofNullable(source);
+    }
+
+    /** Whether a flag names the token source. */
+    boolean isGiven() {
+        return file != null || command != null;
     }
 
     private TokenSource ofFlags(boolean hasCredentials) {

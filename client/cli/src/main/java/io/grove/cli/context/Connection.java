@@ -10,19 +10,17 @@ public final class Connection {
     static final List<String> CREDENTIALS =
             List.of("GROVE_AUTH", "GROVE_AUTH_FILE", "GROVE_TOKEN_FILE", "GROVE_TOKEN_COMMAND");
 
-    private static final List<String> OTHERS = List.of(
-            "GROVE_SERVERS",
-            "GROVE_TLS_CA",
-            "GROVE_TLS_CERT",
-            "GROVE_TLS_KEY",
-            "GROVE_TLS_CA_PASSWORD_FILE",
-            "GROVE_TLS_KEY_PASSWORD_FILE");
+    /** The variables with a client certificate and its key. */
+    static final List<String> CLIENT_KEY = List.of("GROVE_TLS_CERT", "GROVE_TLS_KEY", "GROVE_TLS_KEY_PASSWORD_FILE");
+
+    private static final List<String> OTHERS = List.of("GROVE_SERVERS", "GROVE_TLS_CA", "GROVE_TLS_CA_PASSWORD_FILE");
 
     private Connection() {}
 
     /** Whether any connection variable is set. */
     static boolean isIn(Map<String, String> environment) {
-        return Stream.concat(CREDENTIALS.stream(), OTHERS.stream())
+        return Stream.of(CREDENTIALS, CLIENT_KEY, OTHERS)
+                .flatMap(List::stream)
                 .anyMatch(name -> !environment.getOrDefault(name, "").isEmpty());
     }
 }

@@ -1,5 +1,8 @@
 package io.grove.cli.context;
 
+import io.grove.api.internal.text.Secrets;
+import io.grove.client.MemberAddress;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -30,7 +33,7 @@ public record Contexts(SortedMap<String, Context> all, String current, String pr
     }
 
     String missing(String name) {
-        return "there is no context '" + name + "'; "
+        return "there is no context '" + Secrets.shown(name) + "'; "
                 + (all.isEmpty() ? "'grove context add' creates one" : "there are " + String.join(", ", all.keySet()));
     }
 
@@ -58,25 +61,24 @@ public record Contexts(SortedMap<String, Context> all, String current, String pr
     /**
      * Chooses the defaults for the flags that a command was not given: the environment variables, or a context.
      *
-     * <p>A context that is named by a flag or variable replaces the variables; if it has no credentials, those still
-     * come from the variables. The current context is ignored if any connection variable is set. If a flag names the
-     * servers, both the current context and {@code GROVE_CONTEXT} are ignored, so that a password never reaches the
-     * wrong ensemble.
+     * <p>A context that is named by a flag or variable replaces the variables, except for the credentials that
+     * {@link CredentialScope} allows. The current context is ignored if any connection variable is set. If a flag names
+     * the servers, both the current context and {@code GROVE_CONTEXT} are ignored.
      *
      * @param environment the variables of the process
      * @param flag the value of {@code --context}, or null
-     * @param hasServers whether a flag names the servers
+     * @param servers the value of {@code --servers}; empty if that flag is not given
      */
-    public static Chosen choose(Map<String, String> environment, @Nullable String flag, boolean hasServers)
+    public static Chosen choose(Map<String, String> environment, @Nullable String flag, List<MemberAddress> servers)
             throws ContextException {
         String variable = environment.getOrDefault("GROVE_CONTEXT", "");
         if (flag != null) {
             return flag.isEmpty()
-                    ? new Chosen("", environment)
-                    : of(ContextFile.of(environment).read().get(flag), environment);
+                    ? Chosen.withoutContext(environment)
+                    : of(ContextFile.of(environment).read().get(flag), servers, environment);
         }
-        if (hasServers) {
-            return new Chosen("", environment);
+        if (!servers.isEmpty()) {
+            return Chosen.withoutContext(environment);
         }
         if (!variable.isEmpty()) {
             if (!environment.getOrDefault("GROVE_SERVERS", "").isEmpty()) {
@@ -84,23 +86,24 @@ public record Contexts(SortedMap<String, Context> all, String current, String pr
                         "GROVE_CONTEXT and GROVE_SERVERS are mutually exclusive: unset one of them, or give --context"
                                 + " or --servers");
             }
-            return of(ContextFile.of(environment).read().get(variable), environment);
+            return of(ContextFile.of(environment).read().get(variable), servers, environment);
         }
         if (Connection.isIn(environment) || ContextFile.find(environment).isEmpty()) {
-            return new Chosen("", environment);
+            return Chosen.withoutContext(environment);
         }
         Contexts contexts = ContextFile.of(environment).read();
         return contexts.current().isEmpty()
-                ? new Chosen("", environment)
-                : of(contexts.get(contexts.current()), environment);
+                ? Chosen.withoutContext(environment)
+                : of(contexts.get(contexts.current()), servers, environment);
     }
 
-    private static Chosen of(Context context, Map<String, String> environment) {
-        Map<String, String> variables = context.asVariables();
-        if (context.credentials().isEmpty()) {
-            Connection.CREDENTIALS.forEach(name -> variables.put(name, environment.getOrDefault(name, "")));
-        }
-        return new Chosen(context.name(), variables);
+    /** Chooses the settings for the second ensemble of a command, which is always a named context. */
+    public static Chosen chooseSecond(Map<String, String> environment, String name) throws ContextException {
+        return new CredentialScope(ContextFile.of(environment).read().get(name), List.of(), environment).chosen(false);
+    }
+
+    private static Chosen of(Context context, List<MemberAddress> servers, Map<String, String> environment) {
+        return new CredentialScope(context, servers, environment).chosen(true);
     }
 
     /**
@@ -108,11 +111,17 @@ public record Contexts(SortedMap<String, Context> all, String current, String pr
      *
      * @param context the name of the context; empty for none
      * @param variables the variables to use
+     * @param withheld a warning for each credential that is left out, because it belongs to another ensemble
      */
-    public record Chosen(String context, Map<String, String> variables) {
-        /** Copies the map. */
+    public record Chosen(String context, Map<String, String> variables, List<String> withheld) {
+        /** Copies the map and the list. */
         public Chosen {
             variables = Map.copyOf(variables);
+            withheld = List.copyOf(withheld);
+        }
+
+        private static Chosen withoutContext(Map<String, String> environment) {
+            return new Chosen("", environment, List.of());
         }
     }
 }

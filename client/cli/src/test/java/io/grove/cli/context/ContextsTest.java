@@ -3,10 +3,12 @@ package io.grove.cli.context;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.grove.client.MemberAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,7 +33,8 @@ class ContextsTest {
     }
 
     private String chosen(String flag, boolean hasServers) throws ContextException {
-        return Contexts.choose(environment, flag, hasServers).context();
+        return Contexts.choose(environment, flag, hasServers ? MemberAddress.parseList("x:1") : List.of())
+                .context();
     }
 
     @Test
@@ -91,11 +94,11 @@ class ContextsTest {
         environment.put("GROVE_AUTH", "digest:me:pw");
         environment.put("GROVE_TLS_CERT", "/mine");
 
-        assertThat(Contexts.choose(environment, "prod", false).variables())
+        assertThat(Contexts.choose(environment, "prod", List.of()).variables())
                 .hasSize(2)
                 .containsEntry("GROVE_SERVERS", "p:1")
                 .containsEntry("GROVE_AUTH_FILE", "/secret \\ 한");
-        assertThat(Contexts.choose(environment, "test.eu", false).variables())
+        assertThat(Contexts.choose(environment, "test.eu", List.of()).variables())
                 .containsEntry("GROVE_AUTH", "digest:me:pw")
                 .doesNotContainKey("GROVE_TLS_CERT");
     }
@@ -120,7 +123,7 @@ class ContextsTest {
 
     @Test
     void aHomeThatIsNoDirectoryHasNoContextsButALostFileIsNamed() throws Exception {
-        assertThat(Contexts.choose(Map.of("HOME", file.path().toString()), null, false)
+        assertThat(Contexts.choose(Map.of("HOME", file.path().toString()), null, List.of())
                         .context())
                 .isEmpty();
 
