@@ -1,5 +1,6 @@
 package io.grove.client;
 
+import io.grove.api.internal.text.Secrets;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
@@ -27,8 +28,9 @@ public record AclEntry(Identity identity, Set<Permission> permissions) {
         int first = text.indexOf(':');
         int last = text.lastIndexOf(':');
         if (first < 1 || last == first) {
+            String which = first < 0 ? Secrets.shown(text) : text.substring(0, first) + ":..."; // Omits a password.
             throw new IllegalArgumentException(
-                    "'" + text + "' is not an ACL entry SCHEME:ID:PERMISSIONS, such as world:anyone:r or auth::rwcda");
+                    "'" + which + "' is not an ACL entry SCHEME:ID:PERMISSIONS, such as world:anyone:r or auth::rwcda");
         }
         EnumSet<Permission> permissions = EnumSet.noneOf(Permission.class);
         text.substring(last + 1).chars().forEach(letter -> permissions.add(Permission.ofLetter((char) letter)));

@@ -12,10 +12,13 @@ import java.util.Objects;
  *     copied
  */
 public record Credential(String scheme, byte[] proof) {
-    /** Copies the proof. Throws {@link IllegalArgumentException} for an empty scheme. */
+    /** Copies the proof. Throws {@link IllegalArgumentException} if the scheme is empty or contains a colon. */
     public Credential {
         if (scheme.isEmpty()) {
             throw new IllegalArgumentException("the scheme is empty");
+        }
+        if (scheme.indexOf(':') >= 0) {
+            throw new IllegalArgumentException("a scheme has no ':'; the user and the password belong in the proof");
         }
         proof = proof.clone();
     }

@@ -24,7 +24,7 @@ public record Identity(String scheme, String id) {
     /** Throws {@link IllegalArgumentException} if the scheme is empty or contains a colon. */
     public Identity {
         if (scheme.isEmpty() || scheme.indexOf(':') >= 0) {
-            throw new IllegalArgumentException("'" + scheme + "' is not a valid scheme");
+            throw new IllegalArgumentException("a scheme must be a name without ':', such as digest");
         }
     }
 

@@ -32,7 +32,7 @@ public record NewMember(String id, String peerAddress, String clientAddress, Str
         Matcher member = FULL.matcher(text);
         if (!member.matches()) {
             throw new IllegalArgumentException(
-                    "'" + text + "' is neither host:peer-port nor id=host:client-port:peer-port:raft-port");
+                    "the member is neither host:peer-port nor id=host:client-port:peer-port:raft-port");
         }
         String host = member.group(2) + ":";
         return new NewMember(member.group(1), host + member.group(4), host + member.group(3), host + member.group(5));

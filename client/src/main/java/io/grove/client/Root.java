@@ -34,7 +34,7 @@ public record Root(String path) {
     static Root ofServers(String servers) {
         List<Root> named = parts(servers)
                 .filter(part -> start(part) < part.length())
-                .map(part -> new Root(part.substring(start(part))))
+                .map(part -> ofEntry(part.substring(start(part))))
                 .filter(root -> !root.isNone())
                 .distinct()
                 .toList();
@@ -43,6 +43,11 @@ public record Root(String path) {
                     "the servers have different roots, '" + named.getFirst() + "' and '" + named.get(1) + "'");
         }
         return named.isEmpty() ? NONE : named.getFirst();
+    }
+
+    private static Root ofEntry(String path) {
+        MisplacedSecrets.rejectInRoot(path);
+        return new Root(path);
     }
 
     /** The server list without its roots. */

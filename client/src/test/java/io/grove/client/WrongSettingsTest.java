@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.grove.Grove;
+import io.grove.client.internal.CredentialLines;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -22,6 +23,18 @@ class WrongSettingsTest {
                 () -> ClientConfig.of("app:" + SECRET + "/,x@a:4101"),
                 () -> ClientConfig.of("grove://a:4101?token=" + SECRET),
                 () -> ClientConfig.of("grove-secret-" + SECRET),
+                () -> ClientConfig.of("a:4101,password=" + SECRET),
+                () -> ClientConfig.of("a:4101;password=" + SECRET),
+                () -> ClientConfig.of("a:4101/app?password=" + SECRET),
+                () -> ClientConfig.of("a:4101/app;password=" + SECRET),
+                () -> ClientConfig.of("a:4101,app:" + SECRET),
+                () -> ClientConfig.of("app:1/" + SECRET + "@a:4101"),
+                () -> NewMember.parse("a:4102,password=" + SECRET),
+                () -> Acl.parse("app:" + SECRET),
+                () -> Root.NONE.whole("digest:app:" + SECRET),
+                () -> new Identity("app:" + SECRET, ""),
+                () -> new Credential("digest:app:" + SECRET, new byte[0]),
+                () -> CredentialLines.read(Path.of("eyJ" + SECRET + ".e30.x"), _ -> {}),
                 () -> MemberAddress.parse("app:" + SECRET + "@a:4101"),
                 () -> Credential.digest("grove-secret-" + SECRET, "app"),
                 () -> TokenSource.ofFile(Path.of("eyJ" + SECRET + ".e30.x")),
@@ -38,6 +51,8 @@ class WrongSettingsTest {
     void similarSettingsThatAreCorrectAreAccepted() {
         assertThat(ClientConfig.of("grove-secret-1:4101/team@example").root().path())
                 .isEqualTo("/team@example");
+        assertThat(ClientConfig.of("a:4101/env=prod").root().path()).isEqualTo("/env=prod");
+        assertThat(ClientConfig.of("a:4101").withRoot("/why?").root().path()).isEqualTo("/why?");
         assertThat(Credential.digest("app", "")).isEqualTo(Credential.parse("digest:app:"));
     }
 

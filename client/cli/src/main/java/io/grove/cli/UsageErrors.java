@@ -1,5 +1,6 @@
 package io.grove.cli;
 
+import io.grove.api.internal.text.Secrets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -48,7 +49,8 @@ final class UsageErrors {
     static int report(ParameterException failure, String[] arguments) {
         CommandLine command = failure.getCommandLine();
         String name = command.getCommandSpec().qualifiedName().strip();
-        String message = message(failure) + " (see '" + (name.isEmpty() ? "help" : name + " --help") + "')";
+        String message =
+                message(failure, List.of(arguments)) + " (see '" + (name.isEmpty() ? "help" : name + " --help") + "')";
         // Searches the raw arguments for the output format, because the parser may have failed before it reached that
         // option.
         Matcher given = FORMAT.matcher(("\0" + String.join("\0", arguments) + "\0").split("(?<=\0)--\0", 2)[0]);
@@ -63,22 +65,54 @@ final class UsageErrors {
         return GroveCli.USAGE;
     }
 
-    private static String message(ParameterException failure) {
+    private static String message(ParameterException failure, List<String> arguments) {
         if (failure instanceof UnmatchedArgumentException unmatched) {
-            String given = unmatched.getUnmatched().getFirst();
-            if (unmatched.isUnknownOption()) {
-                String option = given.split("=", 2)[0]; // Omits the option's value, which may be a password.
-                return "unknown option '" + option + "'" + suggestion(unmatched, option, 3);
-            }
-            return failure.getCommandLine().getSubcommands().isEmpty()
-                    ? "unexpected argument '" + given + "'; put a value that contains spaces in quotes"
-                    : "there is no command '" + given + "'" + suggestion(unmatched, given, 1);
+            return message(unmatched, arguments);
         }
-        String message = String.valueOf(failure.getMessage()).lines().collect(Collectors.joining(" "));
+        String message = withoutSecrets(String.valueOf(failure.getMessage()), arguments)
+                .lines()
+                .collect(Collectors.joining(" "));
         for (Map.Entry<String, String> wording : WORDING) {
             message = message.replaceFirst(wording.getKey(), wording.getValue());
         }
         return message;
+    }
+
+    /** Quotes only the names of options and commands. Any other stray word may be a password, or a part of one. */
+    private static String message(UnmatchedArgumentException failure, List<String> arguments) {
+        String given = failure.getUnmatched().getFirst();
+        if (failure.isUnknownOption()) {
+            String option = optionName(failure, given);
+            return "unknown option '" + option + "'" + suggestion(failure, option, 3);
+        }
+        String position = "argument " + (arguments.lastIndexOf(given) + 1);
+        if (failure.getCommandLine().getSubcommands().isEmpty()) {
+            return position + " is unexpected; put a value that contains spaces in quotes";
+        }
+        return given.matches("[\\p{L}-]+")
+                ? "there is no command '" + given + "'" + suggestion(failure, given, 1)
+                : position + " is not a command";
+    }
+
+    /** An unknown option without its value, which follows a short option directly. */
+    private static String optionName(UnmatchedArgumentException failure, String given) {
+        String name = given.split("[^\\p{L}\\p{N}._-]", 2)[0];
+        boolean isLong = name.startsWith("--")
+                || HABITS.keySet().stream().anyMatch(name::matches)
+                || failure.getCommandLine().getCommandSpec().optionsMap().containsKey("-" + name);
+        return isLong || name.length() <= 2 ? name : name.substring(0, 2);
+    }
+
+    /** Hides the arguments that have the form of a secret, for a message that quotes them as a wrong value. */
+    private static String withoutSecrets(String message, List<String> arguments) {
+        String safe = message;
+        for (String argument : arguments) {
+            String value = argument.replaceFirst("^--[\\w-]+=|^-\\w=?", "");
+            if (Secrets.mayBeIn(value)) {
+                safe = safe.replace(value, Secrets.HIDDEN);
+            }
+        }
+        return safe;
     }
 
     /**

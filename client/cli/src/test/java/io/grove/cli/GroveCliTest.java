@@ -361,7 +361,7 @@ class GroveCliTest {
                 get /a -o xml                 | invalid --output: 'xml' is not one of TEXT, JSON, YAML, VALUE
                 sessions kill me              | invalid SESSION: 'me' is not a number
                 add /a one                    | invalid NUMBER: 'one' is not a whole number, or is too large
-                set /a two words              | unexpected argument 'words'; put a value that contains spaces in quotes
+                set /a two words              | argument 4 is unexpected; put a value that contains spaces in quotes
                 create /a b --version 3       | this command cannot check a version; 'grove --version' prints Grove's
                 """)
     void aCommonMistakeGetsOneSentence(String arguments, String sentence) {

@@ -30,7 +30,7 @@ class ServerListTest {
                 "a:1//|the root is invalid",
                 "a:1//x|has an empty name",
                 "http://a:1|URLs are not accepted",
-                "/x|/x' is not host:port",
+                "a:1,/x|the address at position 2 is not host:port",
                 "a/x|is not host:port"
             })
     void namesTheCauseOfARejection(String servers, String cause) {

@@ -1,6 +1,7 @@
 package io.grove.client.internal;
 
 import io.grove.api.internal.text.SavedText;
+import io.grove.api.internal.text.Secrets;
 import io.grove.client.Credential;
 import java.io.IOException;
 import java.io.InputStream;
@@ -55,6 +56,11 @@ public final class CredentialLines {
             }
             return SavedText.of(bytes);
         } catch (IOException e) {
+            // A colon after a drive letter's position separates a user from a password.
+            if (!Files.exists(file) && (file.toString().lastIndexOf(':') > 1 || Secrets.mayBeIn(file.toString()))) {
+                throw new IllegalArgumentException(
+                        "the credentials file does not exist; give the name of a file, not a credential");
+            }
             throw new IllegalArgumentException("cannot read credentials from " + file + ": " + SavedText.fault(e), e);
         }
     }

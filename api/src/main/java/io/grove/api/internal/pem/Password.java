@@ -3,6 +3,7 @@ package io.grove.api.internal.pem;
 import io.grove.api.internal.text.NotUtf8Exception;
 import io.grove.api.internal.text.SavedText;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -30,6 +31,10 @@ public final class Password {
         if (file == null) {
             return none(remedy);
         }
+        if (file.getParent() == null && Files.notExists(file)) {
+            // The message omits the name, which may be the password itself.
+            throw new PemException("the password file does not exist; give a file's name, not the password", null);
+        }
         try {
             return new Password(file, SavedText.of(Content.bytesOf(file)), remedy);
         } catch (IOException e) {
@@ -42,7 +47,8 @@ public final class Password {
         return new Password(origin, text, "");
     }
 
-    @Nullable Path file() {
+    @Nullable
+    Path file() {
         return file;
     }
 

@@ -7,7 +7,7 @@ public final class PathSyntax {
     /** Throws {@link IllegalArgumentException} for an invalid path. */
     public static void check(String path) {
         if (path.isEmpty() || path.charAt(0) != '/') {
-            throw new IllegalArgumentException("path '" + path + "' does not start with '/'");
+            throw new IllegalArgumentException("path '" + Secrets.shown(path) + "' does not start with '/'");
         }
         if (path.length() == 1) {
             return;

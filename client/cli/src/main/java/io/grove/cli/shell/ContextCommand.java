@@ -1,5 +1,6 @@
 package io.grove.cli.shell;
 
+import io.grove.api.internal.text.Secrets;
 import io.grove.cli.BaseCommand;
 import io.grove.cli.ClientSource;
 import io.grove.cli.ConnectionOptions;
@@ -193,7 +194,7 @@ final class ContextCommand {
                 return;
             }
             if (!Files.exists(file) || Files.isDirectory(file)) {
-                throw new ContextException("--" + option + ": there is no file " + file);
+                throw new ContextException("--" + option + ": there is no file " + Secrets.shown(file.toString()));
             }
             values.put(option, file.toAbsolutePath().normalize().toString());
         }

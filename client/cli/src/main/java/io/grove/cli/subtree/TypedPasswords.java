@@ -11,7 +11,8 @@ import java.util.regex.Pattern;
 public final class TypedPasswords {
     private static final String SECRET_PREFIX = "grove-secret-";
 
-    private static final Pattern SECRET = Pattern.compile(SECRET_PREFIX + "[A-Za-z0-9_-]{20,}");
+    /** A user's secret, or a JWT. */
+    private static final Pattern SECRET = Pattern.compile(SECRET_PREFIX + "[\\w-]{20,}|eyJ[\\w-]+\\.[\\w-]+\\.[\\w-]*");
 
     /** A user, and the padded Base64 of a hash of 16 to 64 bytes. */
     private static final Pattern HASHED =
@@ -46,7 +47,7 @@ public final class TypedPasswords {
         }
     }
 
-    /** Redacts user secrets in a message. */
+    /** Redacts user secrets and tokens in a message. */
     public static String withoutSecrets(String message) {
         return SECRET.matcher(message).replaceAll("<secret>");
     }

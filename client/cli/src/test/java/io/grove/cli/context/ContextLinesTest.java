@@ -28,7 +28,7 @@ class ContextLinesTest {
             ;prod.servers=                        | 2: 'prod.servers' is empty
             prod.servers=""                       | 1: 'prod.servers' is empty
             prod.servers=a:1;prod.tls-ca=         | 2: 'prod.tls-ca' is empty
-            prod.servers=a:1 # old                | 1: 'a:1 # old' is not host:port
+            prod.servers=a:1 # old                | 1: the address at position 1 is not host:port
             prod.servers=a:1;prd.tls-ca=/ca       | 2: the context 'prd' has no servers
             prod.tls-ca=/ca;PROD.servers=a:1      | 1: the context 'prod' has no servers; its name differs from 'PROD'
             prod.servers=a:1;#;prod.servers = b:1 | 3: 'prod.servers' is already in line 1
