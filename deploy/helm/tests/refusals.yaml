@@ -13,6 +13,10 @@
   says: 'memory is "lots": write it as 1Gi or 1536Mi'
 - set: tls.clientCertificates=required
   says: tls.clientCertificates needs a CA that can sign client certificates
+- set: tls.issuer=a,tls.clientCertificates=required,zookeeper.port=2181
+  says: zookeeper.port would admit clients without a certificate
+- set: tls.issuer=a,tls.clientCertificates=required,zookeeper.port=2181,authentication.required=true,superuser.secret=root
+  gives: zookeeper.port=2181
 - set: tls.issuer=a,tls.secret=b
   says: tls.issuer and tls.secret are mutually exclusive
 - set: tls.issuer=a,tls.clients=false,tls.members=plain

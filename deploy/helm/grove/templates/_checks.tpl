@@ -79,6 +79,9 @@
 {{- if and (get $ports "zookeeper-tls") (not (and $v.tls.enabled $v.tls.clients)) -}}
   {{- fail "zookeeper.securePort uses the certificate of the client port: set tls.enabled and tls.clients to true." -}}
 {{- end -}}
+{{- if and $ports.zookeeper $v.tls.enabled $v.tls.clients (eq $v.tls.clientCertificates "required") (not $v.authentication.required) -}}
+  {{- fail "tls.clientCertificates is required, but zookeeper.port would admit clients without a certificate: use zookeeper.securePort instead, or set authentication.required to true. To admit anonymous clients, set tls.clientCertificates to optional." -}}
+{{- end -}}
 {{- with include "grove.withRelease" (list . $v.zookeeper.serviceName) -}}
   {{- $name := include "grove.fullname" $ -}}
   {{- if not $ports.zookeeper -}}

@@ -197,6 +197,19 @@ has only the first. The second is one that no pod of another chart has.
 {{- end -}}
 {{- end }}
 
+{{/*
+Not empty when the values protect the client port, but turn mTLS between members off. A member starts like that only if
+its settings say so. Other values leave the setting out, so that the plain manifests do not make this choice for anyone.
+*/}}
+{{- define "grove.declinesMemberTls" -}}
+{{- $v := .Values -}}
+{{- if $v.tls.enabled -}}
+  {{- if eq $v.tls.members "plain" -}}yes{{- end -}}
+{{- else if or (include "grove.authenticates" .) (get $v.settings "bootstrap.closed.path") -}}
+  yes
+{{- end -}}
+{{- end }}
+
 {{/* The file grove.properties. */}}
 {{- define "grove.settings" -}}
 # Settings that all members share; docs/reference/configuration.md has every key. Ids and addresses of the members
@@ -242,6 +255,9 @@ election.timeout.min=1s
 election.timeout.max=2s
 {{- end }}
 {{- end }}
+{{- end }}
+{{- if include "grove.declinesMemberTls" . }}
+peer.tls.mode=off
 {{- end }}
 {{- if .Values.authentication.required }}
 authentication.required=true

@@ -28,9 +28,12 @@ public record HostPort(String host, int port) {
         }
     }
 
-    /** Whether the host is literally a loopback name or address. */
-    public boolean isLoopback() {
-        return host.matches("(?i)localhost|127(\\.\\d+){3}|\\[?::1]?");
+    /**
+     * Whether a host is literally a loopback name or address. Other names are not resolved: many systems map their own
+     * name to a loopback address, although other machines reach them by that name.
+     */
+    public static boolean isLoopback(String host) {
+        return host.matches("(?i)localhost(\\.localdomain)?\\.?|ip6-localhost|127(\\.\\d+){3}|\\[?[0:]+:0*1]?");
     }
 
     /** Looks the host up, which may take long. */

@@ -28,7 +28,7 @@ final class CoreSettings {
                 ensemble.cluster(),
                 ensemble.self(),
                 ensemble.members().stream().map(MemberAddress::member).toList(),
-                config.get(Settings.LISTEN_HOST),
+                config.listenHost(),
                 storage(config, clock),
                 RatisSettings.Timing.ofElections(
                                 Math.toIntExact(config.get(Settings.ELECTION_TIMEOUT_MIN)),

@@ -165,9 +165,7 @@ final class MemberChecks {
                 .map(material -> material.isFor(now.host()))
                 .orElse(true);
         return !coversOldHost
-                || !next.config()
-                        .get(Settings.LISTEN_HOST)
-                        .equals(running.config().get(Settings.LISTEN_HOST));
+                || !next.config().listenHost().equals(running.config().listenHost());
     }
 
     private CheckReport report(Outcome outcome, List<Link> links) {

@@ -131,8 +131,8 @@ final class NextStart {
      * the other members could not reach it.
      */
     private void requireReachableListenHost(GroveConfig next) throws ServerStartException {
-        String host = next.get(Settings.LISTEN_HOST);
-        if (host.equals(running.get(Settings.LISTEN_HOST))) {
+        String host = next.listenHost();
+        if (host.equals(running.listenHost())) {
             return;
         }
         HostPort own = HostPort.parse(next.ensemble().selfAddress().raftAddress());

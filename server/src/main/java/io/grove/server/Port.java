@@ -55,9 +55,7 @@ enum Port {
         // Binds a free port to check listen.host itself, which may have changed or may no longer be an address of this
         // machine.
         RAFT.bind(
-                next,
-                () -> listen(new InetSocketAddress(next.get(Settings.LISTEN_HOST), 0))
-                        .close());
+                next, () -> listen(new InetSocketAddress(next.listenHost(), 0)).close());
     }
 
     /** Whether a ZooKeeper may hold this port until its data has moved. */
@@ -79,7 +77,7 @@ enum Port {
     }
 
     InetSocketAddress address(GroveConfig config) {
-        return new InetSocketAddress(config.get(Settings.LISTEN_HOST), number.applyAsInt(config));
+        return new InetSocketAddress(config.listenHost(), number.applyAsInt(config));
     }
 
     /** Runs the binding, and explains its failure. */
@@ -89,7 +87,7 @@ enum Port {
         } catch (IOException e) {
             throw new ServerStartException(
                     "the " + name().toLowerCase(Locale.ROOT).replace('_', ' ') + " port " + number.applyAsInt(config)
-                            + " on " + config.get(Settings.LISTEN_HOST) + " can't be bound (" + e.getMessage()
+                            + " on " + config.listenHost() + " can't be bound (" + e.getMessage()
                             + "): is another process using it? The settings members, admin.port, zookeeper.port and"
                             + " console.port set the ports, and listen.host sets the address",
                     e);

@@ -22,6 +22,8 @@ import io.grove.migration.tree.ForeignTree;
 import io.grove.migration.tree.Remarks;
 import io.grove.server.config.ConfigException;
 import io.grove.server.config.ConfigLoader;
+import io.grove.server.config.GroveConfig;
+import io.grove.server.config.TlsSettings;
 import io.grove.server.sasl.Mechanisms;
 import io.grove.server.sasl.SaslSetupException;
 import java.io.IOException;
@@ -207,10 +209,21 @@ public final class MoveCheckCommand extends BaseCommand {
     /** Reads the settings and the JAAS file as a member does. */
     private static void tryOut(MoveAdvice advice, long heapBytes) {
         try {
-            var _ = Mechanisms.read(
-                    ConfigLoader.load(advice.flags(), Map.of(), heapBytes).config());
+            // A missing peer.tls.mode is checked last, so that it hides no other problem, and is reported only once.
+            Map<String, String> withoutMtls = Map.of("GROVE_PEER_TLS_MODE", "off");
+            readJaasFile(
+                    ConfigLoader.load(advice.flags(), withoutMtls, heapBytes).config(), advice);
+            if (!advice.asksAbout(TlsSettings.PEER_TLS_MODE)) {
+                var _ = ConfigLoader.load(advice.flags(), Map.of(), heapBytes);
+            }
         } catch (ConfigException e) {
             e.problems().forEach(problem -> advice.decide("a member would not start: " + problem));
+        }
+    }
+
+    private static void readJaasFile(GroveConfig config, MoveAdvice advice) {
+        try {
+            var _ = Mechanisms.read(config);
         } catch (SaslSetupException e) {
             advice.decide("a member would not start on this machine: " + e.getMessage());
         }

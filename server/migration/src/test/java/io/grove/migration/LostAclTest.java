@@ -141,7 +141,9 @@ final class LostAclTest {
                 .containsPattern("# TO DO: the ACL of /zookeeper .*super\\.digest=.*GROVE_AUTH=");
 
         Files.writeString(config, "dataDir=" + data + "\nenforce.auth.enabled=true\nenforce.auth.schemes=sasl\n");
-        assertThat(run("move-check", config, "--settings-only")).isZero();
-        assertThat(output.toString()).containsPattern("# TO DO: authentication.required .*super\\.digest=");
+        assertThat(run("move-check", config, "--settings-only")).isEqualTo(GroveCli.REFUSED);
+        assertThat(output.toString())
+                .containsPattern("# DECIDE: .*peer.tls.mode is missing")
+                .containsPattern("# TO DO: authentication.required .*super\\.digest=");
     }
 }

@@ -173,6 +173,24 @@ final class MoveCheckTest {
     }
 
     @Test
+    void aStandaloneServersClientsStillConnectFromOtherHosts() throws Exception {
+        assertThat(check("clientPort=2181\n", "--settings-only")).isZero();
+
+        assertThat(loaded().listenHost()).isEqualTo("0.0.0.0");
+    }
+
+    @Test
+    void aPlaintextPortBesideRequiredCertificatesStaysOpen() throws Exception {
+        String config = secured()
+                .replace("sessionRequireClientSASLAuth=true", "")
+                .replace("ssl.clientAuth=want", "ssl.clientAuth=need");
+
+        assertThat(check(config, "--settings-only")).as(out::toString).isZero();
+
+        assertThat(out.toString()).contains("client.tls.client.auth=required", "authentication.required=false");
+    }
+
+    @Test
     void wordsThatZooKeeperIgnoresAreLeftOut() throws Exception {
         assertThat(check("4lw.commands.whitelist=ruok, telnet close, stats,mntr\n", "--settings-only"))
                 .isZero();
@@ -289,9 +307,9 @@ final class MoveCheckTest {
     void commandsNeedACertificateIfClientsDo(String line, boolean isNeeded) throws IOException {
         String tls = "secureClientPort=2281\nssl.keyStore.location=/key.jks\nssl.trustStore.location=/trust.jks\n";
 
-        assertThat(check(tls + line, "--settings-only")).isZero();
+        assertThat(check(tls + line, "--settings-only")).isEqualTo(GroveCli.REFUSED);
 
-        assertThat(out.toString()).contains("--tls-ca");
+        assertThat(out.toString()).contains("--tls-ca", "DECIDE: a member would not start: peer.tls.mode is missing");
         assertThat(out.toString().contains("--tls-cert")).isEqualTo(isNeeded);
     }
 
@@ -393,6 +411,7 @@ final class MoveCheckTest {
         assertThat(out.toString())
                 .contains("cannot compute", "sasl.jaas.file /none can't be used", "Note: jute.maxbuffer is left out")
                 .doesNotContain("SECRET", "\u001b");
+        out.append("peer.tls.mode=off\n");
         assertThat(loaded().get(Settings.DATA_BYTES_MAX)).isEqualTo(1 << 20);
     }
 

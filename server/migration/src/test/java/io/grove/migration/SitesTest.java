@@ -37,7 +37,7 @@ final class SitesTest {
         "tls, 3, --tls-cert, ''",
         "unified, 3, Curator, client.portUnification portUnification",
         "sasl, 3, TO DO: audit.enable, quorum.auth.enableSasl",
-        "confluent, 0, zookeeper.secure.port=2182, ''",
+        "confluent, 0, zookeeper.secure.port=2182, peer.tls.mode",
         "hadoop, 3, JMX, ''",
         "pravega, 3, zookeeper.port=2181, skipACL",
         "pulsar, 0, data.bytes.max=10MiB, ''",
@@ -56,7 +56,7 @@ final class SitesTest {
         List<String> named = out.toString()
                 .lines()
                 .filter(line -> line.startsWith("# DECIDE: "))
-                .map(line -> line.split(" ", 4)[2])
+                .map(line -> line.replace("a member would not start: ", "").split(" ", 4)[2])
                 .toList();
         assertThat(String.join(" ", named)).as(out::toString).isEqualTo(decisions);
         assertThat(exitCode).isEqualTo(decisions.isEmpty() ? 0 : GroveCli.REFUSED);

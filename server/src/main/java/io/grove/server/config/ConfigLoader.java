@@ -72,6 +72,8 @@ public final class ConfigLoader {
         GroveConfig config = new GroveConfig(read);
         checkTogether(config, values, heapBytes);
         rejectIfAny(values);
+        PortProtection.check(config, values);
+        rejectIfAny(values);
         return new Loaded(config, effective(values));
     }
 

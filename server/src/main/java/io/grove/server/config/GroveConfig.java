@@ -1,5 +1,6 @@
 package io.grove.server.config;
 
+import io.grove.replication.HostPort;
 import io.grove.replication.MemberId;
 import io.grove.replication.PeerTls;
 import io.grove.server.security.ClientAuth;
@@ -18,6 +19,8 @@ public final class GroveConfig {
      * raise it.
      */
     private static final long ZOOKEEPER_SESSION_TIMEOUT_MIN_MS = 4_000;
+
+    private static final String ALL_ADDRESSES = "0.0.0.0";
 
     private final Map<String, Object> values;
 
@@ -38,6 +41,21 @@ public final class GroveConfig {
     /** This member's identity and its configured members. */
     public Ensemble ensemble() {
         return new Ensemble(get(Settings.CLUSTER), new MemberId(get(Settings.MEMBER)), get(Settings.MEMBERS));
+    }
+
+    /** The address to which all ports are bound. */
+    public String listenHost() {
+        String given = get(Settings.LISTEN_HOST);
+        if (!given.isEmpty()) {
+            return given;
+        }
+        String own = ensemble().selfAddress().host();
+        return HostPort.isLoopback(own) ? own : ALL_ADDRESSES;
+    }
+
+    /** Whether only processes on this machine can reach the ports. */
+    boolean listensOnLoopback() {
+        return HostPort.isLoopback(listenHost());
     }
 
     /** The TLS settings of the client ports; null if TLS is disabled. */

@@ -5,7 +5,6 @@ import io.grove.server.security.ClientAuth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 
 /**
  * A port of this member that anyone who can reach it can use without authentication.
@@ -14,8 +13,6 @@ import java.util.regex.Pattern;
  * @param protection what still limits its use
  */
 public record OpenPort(String name, int port, Protection protection) {
-    private static final Pattern OWN_MACHINE = Pattern.compile("127\\..*|::1|localhost");
-
     /** What limits the use of an open port, the weakest first. */
     public enum Protection {
         /** Nothing. */
@@ -41,7 +38,7 @@ public record OpenPort(String name, int port, Protection protection) {
     public static List<OpenPort> of(GroveConfig config, int adminPort) {
         MemberAddress self = config.ensemble().selfAddress();
         GroveConfig.Tls tls = config.clientTls();
-        boolean isLocal = OWN_MACHINE.matcher(config.get(Settings.LISTEN_HOST)).matches();
+        boolean isLocal = config.listensOnLoopback();
         List<OpenPort> open = new ArrayList<>();
         if (tls == null) {
             open.add(new OpenPort("client", self.clientPort(), Protection.NONE));

@@ -89,8 +89,16 @@ public final class Settings {
                     + " account."));
     public static final Setting<LogFormat> LOG_FORMAT = ROWS.add(
             choice("log.format", LogFormat.TEXT, "Format of [the log](#the-log): text, or one JSON object per line."));
-    public static final Setting<String> LISTEN_HOST =
-            ROWS.add(matching("listen.host", "0.0.0.0", "\\S+", "host name or address", "Bind address of all ports."));
+
+    /** Ports are bound to {@link GroveConfig#listenHost}, which also applies the default. */
+    public static final Setting<String> LISTEN_HOST = ROWS.add(matching(
+            "listen.host",
+            "",
+            "\\S*",
+            "host name or address, or empty",
+            "Bind address of all ports. Empty: this member's host in `members` if that is `localhost` or a loopback"
+                    + " address, otherwise `0.0.0.0`."));
+
     public static final Setting<String> HTTP_ORIGINS = ROWS.add(matching(
             "http.origins",
             "",

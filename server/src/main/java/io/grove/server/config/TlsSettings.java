@@ -48,7 +48,8 @@ public final class TlsSettings {
             PeerTls.Mode.OFF,
             "mTLS on the peer and Raft ports. `accept`: TLS with members that support it, plaintext with"
                     + " others. `required`: TLS only. A running ensemble [switches through"
-                    + " `accept`](../operate/tls.md#tls-between-members)."));
+                    + " `accept`](../operate/tls.md#tls-between-members). A member that [protects its client"
+                    + " port](../operate/security.md#the-peer-and-raft-ports) must set it."));
     public static final Setting<Optional<Path>> PEER_TLS_CERTIFICATE_FILE = ROWS.add(file(
             "peer.tls.certificate.file",
             "The certificate chain presented to other members. It must name the member's host as in `members`."

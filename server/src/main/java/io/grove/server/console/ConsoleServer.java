@@ -50,7 +50,7 @@ public final class ConsoleServer implements AutoCloseable {
      */
     public void start() throws IOException {
         listener.bind(
-                new InetSocketAddress(config.get(Settings.LISTEN_HOST), config.get(Settings.CONSOLE_PORT)),
+                new InetSocketAddress(config.listenHost(), config.get(Settings.CONSOLE_PORT)),
                 tls == null ? connection -> Http1Connection.addLast(connection, service) : tls::addTo);
         LoadHistory history = services.meters().history();
         history.start(services.ticker().nanos());

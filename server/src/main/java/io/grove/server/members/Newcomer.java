@@ -179,7 +179,7 @@ public final class Newcomer implements AutoCloseable {
         return rules.entry() == Entry.BEGIN
                 && rules.named().isEmpty()
                 && !rules.restores()
-                && !HostPort.parse(self.peerAddress()).isLoopback();
+                && !HostPort.isLoopback(HostPort.parse(self.peerAddress()).host());
     }
 
     /**

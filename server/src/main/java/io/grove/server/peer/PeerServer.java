@@ -42,8 +42,7 @@ public final class PeerServer implements AutoCloseable {
     public PeerServer(GroveConfig config, PeerTls tls, Recognition recognition, BindableService... services) {
         long keepAliveMs = config.get(Settings.KEEP_ALIVE);
         InetSocketAddress address = new InetSocketAddress(
-                config.get(Settings.LISTEN_HOST),
-                config.ensemble().selfAddress().peerPort());
+                config.listenHost(), config.ensemble().selfAddress().peerPort());
         long heldMax = Math.max(HELD_BYTES_MIN, LARGEST_REQUESTS * config.get(Settings.REQUEST_BYTES_MAX));
         BufferBudget held =
                 new BufferBudget(Overload.BYTES, heldMax, config.get(Settings.REQUEST_TIMEOUT), new SystemTicker());

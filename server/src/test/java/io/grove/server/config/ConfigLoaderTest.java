@@ -266,7 +266,8 @@ class ConfigLoaderTest {
                                 "--client.tls.certificate.file=crt",
                                 "--client.tls.key.file=key",
                                 "--client.tls.trust.file=ca",
-                                "--client.tls.client.auth=required"),
+                                "--client.tls.client.auth=required",
+                                "--peer.tls.mode=required"),
                         Map.of())
                 .clientTls();
 

@@ -33,7 +33,7 @@ class OpenPortTest {
 
     @Test
     void encryptionAloneKeepsNoClientOut() throws Exception {
-        assertThat(open(CERTIFICATE[0], CERTIFICATE[1], "--zookeeper.secure.port=5"))
+        assertThat(open(CERTIFICATE[0], CERTIFICATE[1], "--zookeeper.secure.port=5", "--peer.tls.mode=off"))
                 .contains(
                         "port=1 for=client protection=encryption", "port=5 for=zookeeper.secure protection=encryption");
     }
@@ -46,7 +46,9 @@ class OpenPortTest {
                         "--client.tls.trust.file=ca.crt",
                         "--client.tls.client.auth=required",
                         "--zookeeper.secure.port=5",
-                        "--zookeeper.port=4"))
+                        "--zookeeper.port=4",
+                        "--authentication.required=false",
+                        "--peer.tls.mode=off"))
                 .first()
                 .isEqualTo("port=4 for=zookeeper protection=none");
     }

@@ -60,6 +60,11 @@ public final class MoveAdvice {
         decisions.add(sentence);
     }
 
+    /** Whether a decision names this setting. */
+    public boolean asksAbout(Setting<?> setting) {
+        return decisions.stream().anyMatch(sentence -> sentence.contains(setting.key()));
+    }
+
     /** Adds something that the operator has to do before members start with these settings. */
     public void step(String sentence) {
         steps.add(sentence);

@@ -73,6 +73,9 @@ public final class SecurityTranslation {
                     Settings.AUTHENTICATION_REQUIRED,
                     true,
                     needsSasl ? "sessionRequireClientSASLAuth" : "enforce.auth.enabled");
+        } else if (advice.value(TlsSettings.CLIENT_TLS_CLIENT_AUTH).equals("required")
+                && !advice.value(ZooKeeperSettings.PORT).isEmpty()) {
+            advice.set(Settings.AUTHENTICATION_REQUIRED, false, "clientPort admits clients without a certificate");
         }
     }
 

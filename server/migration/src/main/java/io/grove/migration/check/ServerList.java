@@ -3,6 +3,7 @@ package io.grove.migration.check;
 import io.grove.migration.config.ServerLine;
 import io.grove.migration.config.Voters.Server;
 import io.grove.migration.config.ZooSettings;
+import io.grove.replication.HostPort;
 import io.grove.server.config.Settings;
 import io.grove.server.config.ZooKeeperSettings;
 import java.util.ArrayList;
@@ -67,6 +68,8 @@ public final class ServerList {
                         + ZooKeeperSettings.PORT.key() + " to their port"));
         if (!bound.isEmpty()) {
             advice.set(Settings.LISTEN_HOST, bound, "clientPortAddress: for all ports; differs per member");
+        } else if (HostPort.isLoopback(self.host()) && !advice.asksAbout(Settings.LISTEN_HOST)) {
+            advice.set(Settings.LISTEN_HOST, "0.0.0.0", "no clientPortAddress: clients may connect from other hosts");
         }
         advice.step("for 'grove move' on ZooKeeper's own hosts, add " + ZooKeeperSettings.AFTER_MOVE.key()
                 + "=true until the move has finished");
@@ -172,8 +175,7 @@ public final class ServerList {
             problem = (hasPlainPort ? "clientPortAddress" : "secureClientPortAddress")
                     + " differs from the host of this server";
         }
-        advice.decide(
-                problem + ", but a member binds all its ports to one address, listen.host (by default all interfaces)");
+        advice.decide(problem + ", but a member binds all its ports to one address, listen.host");
         return "";
     }
 

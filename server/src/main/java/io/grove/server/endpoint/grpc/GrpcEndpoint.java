@@ -189,8 +189,7 @@ public final class GrpcEndpoint implements AutoCloseable {
     private static NettyServerBuilder builder(GroveConfig config, ServerCredentials credentials) {
         long keepAliveMs = config.get(Settings.KEEP_ALIVE);
         InetSocketAddress address = new InetSocketAddress(
-                config.get(Settings.LISTEN_HOST),
-                config.ensemble().selfAddress().clientPort());
+                config.listenHost(), config.ensemble().selfAddress().clientPort());
         return NettyServerBuilder.forAddress(address, credentials)
                 .directExecutor()
                 // A fixed window saves the pings with which gRPC measures each new connection.

@@ -111,7 +111,7 @@ public final class ZooKeeperEndpoint implements AutoCloseable {
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.SO_KEEPALIVE, true)
                 .childHandler(accepting)
-                .bind(new InetSocketAddress(services.config().get(Settings.LISTEN_HOST), port))
+                .bind(new InetSocketAddress(services.config().listenHost(), port))
                 .awaitUninterruptibly();
         if (!binding.isSuccess()) {
             throw new IOException(String.valueOf(binding.cause().getMessage()), binding.cause());
