@@ -1,6 +1,9 @@
 package io.grove.server.peer;
 
+import io.grove.api.v1.ClusterServiceGrpc;
+import io.grove.peer.v1.ConnectionServiceGrpc;
 import io.grove.peer.v1.PeerServiceGrpc;
+import io.grove.replication.Identity;
 import io.grove.replication.IdentityHandshake;
 import io.grove.replication.Recognition;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
@@ -13,6 +16,7 @@ import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import java.net.InetSocketAddress;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Validates the handshake of each call on the peer port. This member's own handshake is sent in the response headers,
@@ -20,6 +24,14 @@ import java.util.Optional;
  */
 final class PeerHandshakeInterceptor implements ServerInterceptor {
     static final Metadata.Key<String> HANDSHAKE = Metadata.Key.of("grove-greeting", Metadata.ASCII_STRING_MARSHALLER);
+
+    /**
+     * The calls that reveal what clients do. A process that is waiting to be added passes the handshake with only the
+     * ensemble's name, so these calls also need a caller from the member list.
+     */
+    private static final Set<String> ABOUT_CLIENTS = Set.of(
+            ClusterServiceGrpc.getListAuditRecordsMethod().getFullMethodName(),
+            ConnectionServiceGrpc.getDescribeConnectionsMethod().getFullMethodName());
 
     private final Recognition recognition;
 
@@ -41,16 +53,22 @@ final class PeerHandshakeInterceptor implements ServerInterceptor {
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         String handshake = headers.get(HANDSHAKE);
         if (handshake == null) {
-            return reject(call, recognition.baseline().rejectWithoutHandshake(host(call)), new Metadata());
+            return WrongPort.isOnlyForMembers(call.getMethodDescriptor())
+                    ? reject(call, recognition.baseline().rejectWithoutHandshake(host(call)), new Metadata())
+                    : new WrongPort(recognition).reject(call);
         }
         if (!isOpen(call.getMethodDescriptor())) {
             Optional<String> mismatch = recognition.rejectionOfCaller(handshake, host(call));
             if (mismatch.isPresent()) {
                 return reject(call, mismatch.get(), withHandshake(new Metadata()));
             }
-            Optional<String> tooOld = recognition.baseline().rejectionOf(IdentityHandshake.parse(handshake));
+            IdentityHandshake caller = IdentityHandshake.parse(handshake);
+            Optional<String> tooOld = recognition.baseline().rejectionOf(caller);
             if (tooOld.isPresent()) {
                 return reject(call, tooOld.get(), new Metadata());
+            }
+            if (ABOUT_CLIENTS.contains(call.getMethodDescriptor().getFullMethodName()) && !isListed(caller.sender())) {
+                return reject(call, caller.sender() + " has not been admitted to the ensemble", new Metadata());
             }
         }
         return next.startCall(
@@ -61,6 +79,11 @@ final class PeerHandshakeInterceptor implements ServerInterceptor {
                     }
                 },
                 headers);
+    }
+
+    private boolean isListed(Identity caller) {
+        return caller.admission() != Identity.WAITING
+                && recognition.membership().contains(caller.member().id());
     }
 
     private static <Q> ServerCall.Listener<Q> reject(ServerCall<Q, ?> call, String reason, Metadata trailers) {

@@ -52,6 +52,7 @@ public final class PeerServer implements AutoCloseable {
                 // This interceptor runs first, so that a member with an empty directory learns of callers whose hosts
                 // it does not know.
                 .intercept(new PeerHandshakeInterceptor(recognition))
+                .fallbackHandlerRegistry(new WrongPort(recognition))
                 .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
                 .maxInboundMessageSize(MESSAGE_BYTES_MAX)
                 .maxConcurrentCallsPerConnection(CALLS_MAX)

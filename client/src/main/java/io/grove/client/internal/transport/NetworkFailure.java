@@ -10,10 +10,19 @@ import org.jspecify.annotations.Nullable;
 /** Puts the common failures of a connection into plain words. gRPC and Netty distinguish most only by message. */
 final class NetworkFailure {
     /** A member that stops, or that is too old for a call, cannot be told apart from another kind of server. */
-    static final String NO_VALID_ANSWER =
+    private static final String NO_VALID_ANSWER =
             "gave no valid answer: is it a running, up-to-date member, at its client port?";
 
+    /** The beginning of a member's response to a call at its peer port. */
+    private static final String PEER_PORT = "this is a peer port";
+
     private NetworkFailure() {}
+
+    /** Describes the status UNIMPLEMENTED as the rest of a sentence about the member. */
+    static String explainUnimplemented(Status status) {
+        String description = Objects.requireNonNullElse(status.getDescription(), "");
+        return description.startsWith(PEER_PORT) ? "gave no valid answer: " + description : NO_VALID_ANSWER;
+    }
 
     /** Describes the failure as the rest of a sentence about the member; null if it is not a common failure. */
     static @Nullable String explain(Status status) {

@@ -74,7 +74,8 @@ public record StreamEnd(GroveException error, String cluster, boolean isBreak) {
             return ofNetwork(network);
         }
         if (status.getCode() == Status.Code.UNIMPLEMENTED) {
-            return new StreamEnd(new GroveException(Reason.UNIMPLEMENTED, NetworkFailure.NO_VALID_ANSWER), "", true);
+            String message = NetworkFailure.explainUnimplemented(status);
+            return new StreamEnd(new GroveException(Reason.UNIMPLEMENTED, message), "", true);
         }
         Reason reason = switch (status.getCode()) {
             case UNAVAILABLE, CANCELLED -> Reason.REQUEST_TIMEOUT;

@@ -18,4 +18,15 @@ class StreamEndTest {
         assertThat(end.error().reason()).isEqualTo(Reason.REQUEST_TIMEOUT);
         assertThat(end.error()).hasMessage("member m1:4101 has not answered in time");
     }
+
+    @Test
+    void responseOfAPeerPortIsPassedOn() {
+        String advice = "this is a peer port, which serves only members; the client port is m1:4101";
+
+        StreamEnd end =
+                StreamEnd.of(Status.UNIMPLEMENTED.withDescription(advice).asRuntimeException());
+
+        assertThat(end.at(MemberAddress.parse("m1:4102")).error())
+                .hasMessage("member m1:4102 gave no valid answer: " + advice);
+    }
 }
