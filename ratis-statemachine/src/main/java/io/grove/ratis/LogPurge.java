@@ -59,7 +59,8 @@ final class LogPurge {
 
     /** Makes the next purge remove all log files before this index that a snapshot covers. */
     void purgeBefore(long index) {
-        purgedBefore = index;
+        // After a restart, Ratis knows the snapshot's index, and must not be given a lower one.
+        purgedBefore = Math.max(index, knownToRatis + 1);
     }
 
     /** The purge index to report to Ratis, given the newest snapshot's index; negative if nothing may be purged. */

@@ -262,6 +262,20 @@ class HistoryTest {
     }
 
     @Test
+    void aPurgeContinuesAfterARestartFromItsSnapshot() throws IOException {
+        group = new TestGroup(directory.resolve("group"), 1);
+        RatisSettings.Storage storage = group.settings("n1", false).storage();
+        HistoryFiles files = new HistoryFiles(directory, directory, () -> "");
+        LogPurge purge = new LogPurge(storage, new HistoryDirectory(storage, files));
+        purge.snapshotLoaded(2);
+        purge.open(files.log());
+
+        purge.purgeBefore(1);
+
+        assertThat(purge.purgeableIndex(2)).isEqualTo(2);
+    }
+
+    @Test
     void aPurgeLeavesNoOverwrittenValueOnTheDisk() throws Exception {
         start(DAY_MS, 1L << 30);
         byte[] secret = "leaked-secret".getBytes(StandardCharsets.UTF_8);
