@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/tls"
 	"errors"
+	"fmt"
 	"iter"
 	"strings"
 	"testing"
@@ -119,6 +120,10 @@ func TestWrongSettingsAreRejectedWithoutQuotingSecrets(t *testing.T) {
 		{grove.Config{Servers: servers + ",,"}, "host:port"},
 		{grove.Config{Servers: "app:hidden@" + servers}, "host:port"},
 		{grove.Config{Servers: "grove-secret-hidden"}, "host:port"},
+		{grove.Config{Servers: servers + ",password=hidden"}, "host:port"},
+		{grove.Config{Servers: servers + ";password=hidden"}, "host:port"},
+		{grove.Config{Servers: servers + "/app?password=hidden"}, "host:port"},
+		{grove.Config{Servers: "host:1,app:hidden"}, "position 2"},
 		{grove.Config{Servers: servers, SessionTimeout: 10}, "SessionTimeout is 10ns"},
 		{grove.Config{Servers: servers, RequestTimeout: -1}, "RequestTimeout is -1ns"},
 		{grove.Config{Servers: servers, Password: "hidden"}, "needs a User"},
@@ -136,5 +141,13 @@ func TestWrongSettingsAreRejectedWithoutQuotingSecrets(t *testing.T) {
 		if err == nil || !strings.Contains(err.Error(), one.text) || strings.Contains(err.Error(), "hidden") {
 			t.Errorf("%v, expected an error with %q", err, one.text)
 		}
+	}
+}
+
+func TestAFormattedConfigHasNoPassword(t *testing.T) {
+	config := grove.Config{Servers: "host:1", User: "app", Password: "hunter2"}
+	text := fmt.Sprintf("%v %+v %#v %v", config, config, config, &config)
+	if strings.Contains(text, "hunter2") || !strings.Contains(text, "host:1") {
+		t.Error(text)
 	}
 }

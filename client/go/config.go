@@ -7,9 +7,9 @@ import (
 	"crypto/x509"
 	"encoding/base64"
 	"errors"
+	"fmt"
 	"log/slog"
 	"net"
-	"slices"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -73,6 +73,20 @@ type Config struct {
 	Zone string
 }
 
+// String describes the settings without the password, so that they can be logged.
+func (c Config) String() string {
+	type fields Config // Has no methods, so that formatting does not call String again.
+	if c.Password != "" {
+		c.Password = "(hidden)"
+	}
+	return fmt.Sprintf("%+v", fields(c))
+}
+
+// GoString keeps the password out of the format %#v.
+func (c Config) GoString() string {
+	return "grove.Config" + c.String()
+}
+
 // TLSFiles returns a function for [Config] that reads files in PEM format: the certificates of the CAs that sign the
 // members' certificates and, unless their paths are empty, the client's certificate and key. Certificates may also be
 // in DER.
@@ -129,24 +143,9 @@ func (c *Config) complete() ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	var addresses []string
-	for address := range strings.SplitSeq(c.Servers, ",") {
-		address = strings.TrimSpace(address)
-		if slash := strings.Index(address, "/"); slash >= 0 && isAddress(address[:slash]) {
-			if top, err = top.with(address[slash:]); err != nil {
-				return nil, err
-			}
-			address = address[:slash]
-		}
-		if !isAddress(address) {
-			if strings.ContainsAny(c.Servers, "@?") { // Not quoted, because a URL has its password at these characters.
-				return nil, failure(ErrBadArguments, "an address is not host:port; put credentials in User and Password")
-			}
-			return nil, failure(ErrBadArguments, "the address %q is not host:port", address)
-		}
-		if !slices.Contains(addresses, address) {
-			addresses = append(addresses, address)
-		}
+	addresses, top, err := parseServers(c.Servers, top)
+	if err != nil {
+		return nil, err
 	}
 	c.Root = string(top)
 	return addresses, nil

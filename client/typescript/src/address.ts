@@ -5,6 +5,8 @@ import { rejected } from "./model.js";
 import { quote } from "./secrets.js";
 
 const ADDRESS = /^(\[[0-9a-fA-F:.]+\]|[\p{L}\p{N}._-]+):([0-9]{1,5})$/u;
+/** Matches a malformed address that has no room for a password. */
+const HARMLESS = /^(\w+:\/\/)?([\w.-]*|[0-9a-fA-F:.[\]]*):[0-9]{1,5}\/?$/;
 /** Matches loopback and wildcard hosts, as a URL or the resolver normalizes them. */
 const LOCAL = /^(127(\.\d+){3}|0\.0\.0\.0|::1?|::ffff:(7f..:.*|127\..*)|(.*\.)?localhost\.?)$/;
 
@@ -14,15 +16,12 @@ export function isAddress(text: string): boolean {
   return port >= 1 && port <= 65_535 && URL.canParse(`http://${text}`);
 }
 
-/** Returns the addresses of members, each once. With `mayHaveCredentials`, an error does not show the address. */
-export function addressesOf(addresses: readonly string[], mayHaveCredentials: boolean): string[] {
-  for (const address of addresses) {
+/** Returns the addresses of members, each once. An error shows no address that may contain a password. */
+export function addressesOf(addresses: readonly string[]): string[] {
+  for (const [index, address] of addresses.entries()) {
     if (!isAddress(address)) {
-      throw rejected(
-        mayHaveCredentials
-          ? "an address must be host:port only; pass credentials as options, such as user and password"
-          : `the address ${quote(address)} is not host:port`,
-      );
+      const which = HARMLESS.test(address) ? quote(address) : `at position ${String(index + 1)}`;
+      throw rejected(`the address ${which} is not host:port`);
     }
   }
   if (addresses.length === 0) {

@@ -8,6 +8,8 @@ import { rejected, text } from "./model.js";
 import { quote } from "./secrets.js";
 
 const PATH = /^(\/(?!\.\.?(\/|$))[ -.0-~\xa0-\ud7ff\uf900-\uffef]+)+$/;
+/** Matches what a URL can have besides host, port and path: a query, parameters, or a user. */
+const NOT_AN_ENTRY = /\?|[;&\s].*=|^[^/]*=|@.*:[0-9]/;
 const ABOVE = "(above the root) ";
 const SEQUENTIAL: readonly unknown[] = [
   CreateMode.CREATE_MODE_PERSISTENT_SEQUENTIAL,
@@ -20,9 +22,12 @@ type Message = Record<string, unknown>;
 /** Returns the addresses, and the root that they or the option name; it is empty when there is none. */
 export function splitRoot(servers: string | readonly string[], option = ""): { addresses: string[]; root: string } {
   const entries = (typeof servers === "string" ? servers.split(",") : servers).map((entry) => entry.trim());
+  if (entries.some((entry) => NOT_AN_ENTRY.test(entry))) {
+    throw rejected("an address must be host:port only; pass credentials as options, such as user and password");
+  }
   const ends = entries.map((entry) => (entry.includes("://") ? entry.length : entry.search(/\/|$/)));
   const hosts = entries.map((entry, index) => entry.slice(0, ends[index]));
-  const addresses = addressesOf(hosts, /[@?=]/.test(entries.join())); // A password may contain commas and slashes.
+  const addresses = addressesOf(hosts);
   const named = [...entries.map((entry, index) => entry.slice(ends[index])), text(option)];
   const roots = [...new Set(named.map((root) => root.replace(/\/$/, "")))].filter(Boolean);
   for (const root of roots) {

@@ -7,7 +7,10 @@ from grove import _arguments
 from grove._members import is_address
 
 _EXPECTED = "a str such as 'a:4101,b:4101', or a list of 'host:port'"
-_HARMLESS = re.compile(r"(\w+://)?[\w.:\[\]-]*:[0-9]+/?")
+# A malformed address that has no room for a password.
+_HARMLESS = re.compile(r"(\w+://)?([\w.-]*|[0-9a-fA-F:.\[\]]*):[0-9]{1,5}/?")
+# What a URL can have besides host, port and path: a query, parameters, or a user.
+_NOT_AN_ENTRY = re.compile(r"\?|[;&\s].*=|^[^/]*[=@]|@.*:[0-9]")
 
 
 def entries(servers: str | Sequence[str]) -> list[str]:
@@ -23,11 +26,11 @@ def parse(servers: str | Sequence[str], root: str | None) -> tuple[list[str], st
     given = entries(servers)
     if not given:
         raise ValueError(f"no member address is given: servers must be {_EXPECTED}")
+    if any(_NOT_AN_ENTRY.search(entry) for entry in given):
+        raise ValueError("an address is not host:port; pass a credential as the options user and password")
     parts = [entry.partition("/") for entry in given]
     for number, (entry, (address, _, _)) in enumerate(zip(given, parts, strict=True), 1):
-        if not is_address(address) or "@" in address or _arguments.is_secret(entry):
-            if any("@" in other for other in given):
-                raise ValueError("an address is not host:port; pass a credential as the options user and password")
+        if not is_address(address) or _arguments.is_secret(entry):
             is_shown = _HARMLESS.fullmatch(entry) and not _arguments.is_secret(entry)
             which = repr(entry) if is_shown else f"at position {number}"
             raise ValueError(f"the address {which} is not host:port, with a port from 1 to 65535")
