@@ -51,7 +51,7 @@ func newIssuer(t *testing.T) (key *ecdsa.PrivateKey, setting string) {
 func startGuarded(ctx context.Context, t *testing.T) *guarded {
 	t.Helper()
 	key, setting := newIssuer(t)
-	g := &guarded{start(t, 1, "--set", setting).Servers, key}
+	g := &guarded{start(t, 1, "--set", setting, "--set", "first.administrator=ip:127.0.0.1").Servers, key}
 
 	hash := sha256.Sum256([]byte(adminSecret))
 	secret := &grovev1.AddSecret{User: "admin", Sha256: hash[:]}

@@ -106,7 +106,10 @@ public final class Policy {
         try (LocalEnsemble ensemble = LocalEnsemble.at(
                 EnsembleLayout.atFreePorts(folder.resolve("ensemble"), 3),
                 new Launcher(Path.of(arguments[0])),
-                List.of("--jwt.issuers.file=" + issuers, "--connections.per.address.max=0"))) {
+                List.of(
+                        "--jwt.issuers.file=" + issuers,
+                        "--connections.per.address.max=0",
+                        "--first.administrator=ip:127.0.0.1"))) {
             ensemble.startAll();
             ensemble.awaitStart(System.err::println);
             Policy trial = new Policy(ensemble);

@@ -29,7 +29,8 @@ POLL = 0.01
 def guarded(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Ensemble]:
     """A member at which only the group `team` may use /team and /revoked."""
     issuers = write_issuers(tmp_path_factory.mktemp("issuer"))
-    with new_ensemble("--members", "1", "--set", f"jwt.issuers.file={issuers}") as member:
+    settings = "--set", f"jwt.issuers.file={issuers}", "--set", "first.administrator=ip:127.0.0.1"
+    with new_ensemble("--members", "1", *settings) as member:
         secret = {"user": "admin", "sha256": hashlib.sha256(SECRET.encode()).digest()}
         change(member, {"add_user": "admin"}, {"add_secret": secret}, is_admin=False)
         for role, identity in ("admins", ADMIN), ("team", {"scheme": "group", "id": "test/team"}):

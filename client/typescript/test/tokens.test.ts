@@ -72,7 +72,7 @@ void describe("a member at which only the group team may use /team and /revoked"
 
   before(async () => {
     directory = mkdtempSync(join(tmpdir(), "grove-"));
-    member = await start("--members", "1", ...trustIssuer(directory));
+    member = await start("--members", "1", "--set", "first.administrator=ip:127.0.0.1", ...trustIssuer(directory));
     const secret = { user: "admin", sha256: createHash("sha256").update(ADMIN.password).digest() };
     await change(
       [

@@ -34,7 +34,7 @@ safe where the chart can't tell an installation from an upgrade. With a policy, 
   {{- else if not $v.superuser.secret -}}
     {{- fail "policy needs superuser.secret, because a job applies it as the superuser. See \"Secure setup\" in the chart's README." -}}
   {{- else if not (regexMatch "\"/(zookeeper)?\"" (toJson .closed)) -}}
-    {{- fail "policy.closed must contain / (recommended) or /zookeeper. Otherwise every client could be an administrator." -}}
+    {{- fail "policy.closed must contain / (recommended) or /zookeeper. Otherwise the policy names no administrator." -}}
   {{- else if gt (len (toPrettyJson .)) 120000 -}}
     {{- fail "policy is larger than 120 kB, which does not fit into its job: apply it with `grove apply` instead." -}}
   {{- end -}}

@@ -244,19 +244,60 @@ public final class Access {
                 : frozen(permission, top, true);
     }
 
-    /** Whether the caller has ADMIN on {@code /zookeeper}, and so may change the policy and has all duties. */
-    public boolean isAdministrator(ZnodeTree tree) {
+    /** Whether an ACL lets the caller read a znode together with that ACL, as a backup or the history shows them. */
+    public boolean isAllowedToCopy(Acl acl) {
+        return isAllowedByAcl(Permission.READ, acl)
+                && (isAllowedByAcl(Permission.ADMIN, acl) || !acl.hasPasswordHashes());
+    }
+
+    /**
+     * Whether the caller has ADMIN on {@code /zookeeper}, which is all that a logged command requires of an
+     * administrator. Members require more before they log it: see {@link #isAdministrator}.
+     */
+    public boolean hasAdminPermission(ZnodeTree tree) {
         return may(Permission.ADMIN, SystemPaths.ZOOKEEPER, tree);
     }
 
-    /** Whether the caller has a duty. */
-    public boolean has(Duty duty, ZnodeTree tree) {
+    /**
+     * Whether the caller may change the policy and reset ACLs, and has all duties. ADMIN on {@code /zookeeper} counts
+     * only if not everyone has it (NO_POWER_UNLESS_NAMED).
+     */
+    public boolean isAdministrator(ZnodeTree tree) {
+        return hasAdminPermission(tree) && (isSuper || Administrators.areNamed(table, tree));
+    }
+
+    /** Whether the caller was given a duty, by a role or as an administrator. */
+    public boolean isNamedFor(Duty duty, ZnodeTree tree) {
         return roleWith(duty) != null || isAdministrator(tree);
+    }
+
+    /**
+     * Whether the caller has a duty. While no administrator is named, everyone has the duties until an ACL protects a
+     * znode. Quotas are the exception, because they have an ACL of their own.
+     */
+    public boolean has(Duty duty, ZnodeTree tree) {
+        return isNamedFor(duty, tree) || (hasAdminPermission(tree) && (duty == Duty.QUOTAS || !tree.isProtected()));
+    }
+
+    /**
+     * Whether the caller may see the policy and the members' setup. They name nothing that is protected while no
+     * administrator is named, because no path is closed then.
+     */
+    public boolean maySeeSetup(ZnodeTree tree) {
+        return lackingInLog(Duty.OBSERVE, tree) == null;
     }
 
     /** Why the caller lacks a duty; null if the caller has it. */
     public @Nullable Denial lacking(Duty duty, ZnodeTree tree) {
-        return has(duty, tree)
+        Denial denial = lackingInLog(duty, tree);
+        return denial != null || has(duty, tree)
+                ? denial
+                : Administrators.operatorNeeded("ACLs protect some znodes, so the duty " + duty);
+    }
+
+    /** Why a logged command that needs a duty fails for the caller; null if it does not. */
+    public @Nullable Denial lackingInLog(Duty duty, ZnodeTree tree) {
+        return roleWith(duty) != null || hasAdminPermission(tree)
                 ? null
                 : new Denial(
                         "this needs ADMIN on " + SystemPaths.ZOOKEEPER + ", or a role with the duty " + duty,
@@ -271,11 +312,12 @@ public final class Access {
      */
     public @Nullable Denial quotaDenial(ZnodePath path, ZnodeTree tree) {
         boolean isNearClosed = closedAbove(path) != null || hasClosedBelow(path, 0);
-        return isNearClosed ? lacking(Duty.QUOTAS, tree) : openQuotaDenial(tree);
+        return isNearClosed ? lackingInLog(Duty.QUOTAS, tree) : openQuotaDenial(tree);
     }
 
     /** Why the caller may not set every quota; null if the caller may. */
-    @Nullable Denial quotasDenial(ZnodeTree tree) {
+    @Nullable
+    Denial quotasDenial(ZnodeTree tree) {
         Denial denial = quotaDenial(ZnodePath.ROOT, tree);
         return denial != null || closedAbove(ZnodePath.ROOT) != null ? denial : openQuotaDenial(tree);
     }
@@ -316,7 +358,8 @@ public final class Access {
      * The caller's role whose grant of this permission is closest to the root, at or above a path; null if there is
      * none.
      */
-    @Nullable String grantingRole(Permission permission, ZnodePath path) {
+    @Nullable
+    String grantingRole(Permission permission, ZnodePath path) {
         for (Node node = table.index().root(); node != null; node = node.towards(path.value())) {
             int role = firstRole(node.grants(), permission.bit());
             if (role >= 0) {
@@ -327,7 +370,8 @@ public final class Access {
     }
 
     /** The highest closed path at or above a path; null if there is none. */
-    @Nullable ZnodePath closedAbove(ZnodePath path) {
+    @Nullable
+    ZnodePath closedAbove(ZnodePath path) {
         for (Node node = table.index().root(); node != null; node = node.towards(path.value())) {
             if (isClosed(node)) {
                 return node.path();

@@ -52,9 +52,12 @@ public record Decision(boolean isAllowed, String reason) {
             return new Decision(false, denial.text());
         }
         String role = access.roleWith(duty);
-        if (role == null && !access.isAdministrator(tree)) {
+        if (role == null && !access.hasAdminPermission(tree)) {
             return new Decision(
                     true, "there are no closed paths, and the ACL of " + SystemPaths.QUOTA + " allows ADMIN");
+        }
+        if (!access.isNamedFor(duty, tree)) {
+            return new Decision(true, "no administrator is named, and no ACL requires one for this duty");
         }
         return new Decision(
                 true,

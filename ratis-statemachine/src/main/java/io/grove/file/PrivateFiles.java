@@ -24,6 +24,11 @@ public final class PrivateFiles {
         return Files.createFile(file, fileAttributes(file));
     }
 
+    /** Like {@link #createFile}, but the group never gets access. */
+    public static Path createSecretFile(Path file) throws IOException {
+        return Files.createFile(file, permissions(file, "rw-------", "rw-------"));
+    }
+
     /** The attributes with which this file has to be created. */
     public static FileAttribute<?>[] fileAttributes(Path file) throws IOException {
         return permissions(file, "rw-------", "rw-r-----");

@@ -42,7 +42,7 @@ final class ChangeAccessHandler implements Handler<Command.ChangeAccess> {
     }
 
     private static @Nullable Rejection rejectionOfChange(Draft draft, Command.ChangeAccess change) {
-        boolean isAdministrator = draft.access().isAdministrator(draft.tree());
+        boolean isAdministrator = draft.access().hasAdminPermission(draft.tree());
         Rejection rejection = isAdministrator ? null : OwnerChanges.rejectionOfEdits(draft, change.edits());
         if (rejection != null) {
             return rejection;

@@ -57,7 +57,7 @@ final class CloseSessionHandler implements Handler<Command.CloseSession> {
 
     /** The members' internal sessions cannot be killed: they are reported to an administrator as nonexistent. */
     private static @Nullable ErrorCode rejectionOfKill(Draft draft, @Nullable Session session) {
-        Denial denial = draft.access().lacking(Duty.SESSIONS, draft.tree());
+        Denial denial = draft.access().lackingInLog(Duty.SESSIONS, draft.tree());
         if (denial != null) {
             draft.explain(Rejection.of(denial).explanation());
             return ErrorCode.NO_AUTH;

@@ -107,13 +107,14 @@ public record Denials(MachineState state, Access access) {
             case Command.SetQuota set -> access.quotaDenial(set.path(), state.tree()) == null;
             case Command.ChangeAccess change -> {
                 List<AccessEdit> edits = change.edits();
-                yield access.isAdministrator(state.tree())
+                yield access.hasAdminPermission(state.tree())
                         || OwnerChanges.rejectionOfEdits(new Draft(state, 0, access.caller()), edits) == null;
             }
-            case Command.Move _, Command.MoveTenant _ -> access.isAdministrator(state.tree());
-            case Command.RaiseFeatureLevel _ -> access.has(Duty.MEMBERS, state.tree());
+            case Command.Move _, Command.MoveTenant _ -> access.hasAdminPermission(state.tree());
+            case Command.RaiseFeatureLevel _ -> access.lackingInLog(Duty.MEMBERS, state.tree()) == null;
             case Command.CloseSession close ->
-                close.reason() != Command.CloseReason.KILLED || access.has(Duty.SESSIONS, state.tree());
+                close.reason() != Command.CloseReason.KILLED
+                        || access.lackingInLog(Duty.SESSIONS, state.tree()) == null;
             // Clients log a barrier only in place of a malformed write.
             case Command.Barrier _ -> access.caller().isSuper();
             case Command.OpenSession _, Command.AttachSession _, Command.Linger _, Command.JoinTenant _ -> true;

@@ -2,9 +2,13 @@ package io.grove.machine;
 
 import io.grove.access.Access;
 import io.grove.access.AccessTable;
+import io.grove.access.Administrators;
+import io.grove.collection.PersistentQueue;
 import io.grove.command.FeatureLevel;
 import io.grove.command.MoveProgress;
+import io.grove.session.Session;
 import io.grove.session.SessionTable;
+import io.grove.session.WriteWindow;
 import io.grove.tree.Caller;
 import io.grove.tree.QuotaTable;
 import io.grove.tree.ZnodeTree;
@@ -79,6 +83,23 @@ public record MachineState(
     /** The rights of a caller under the policy of this state. */
     public Access accessOf(Caller caller) {
         return Access.of(access, caller);
+    }
+
+    /** See {@link Administrators#areNamed}. */
+    public boolean hasAdministrators() {
+        return Administrators.areNamed(access, tree);
+    }
+
+    /** This state without the results that sessions remember. Takes time proportional to its size. */
+    public MachineState withoutResults() {
+        SessionTable bare = sessions;
+        for (Session session : sessions) {
+            bare = bare.replace(
+                    session.withWindow(new WriteWindow(session.lastWriteNumber(), PersistentQueue.empty())));
+        }
+        long digest = StateDigest.contentOf(tree, bare, quotas, access);
+        Footprint size = Footprint.of(tree, bare, quotas, access);
+        return new MachineState(tree, bare, quotas, access, zxid, timeMs, digest, featureLevel, move, size);
     }
 
     /**

@@ -59,7 +59,7 @@ final class MoveHandler implements Handler<Command.Move> {
     static Outcome apply(MachineState state, Draft draft, long batchTimeMs, Command.Move move) {
         MoveProgress from = state.move();
         MoveProgress to = move.to();
-        if (from.step() >= to.step() && from.run() == to.run() && draft.access().isAdministrator(state.tree())) {
+        if (from.step() >= to.step() && from.run() == to.run() && draft.access().hasAdminPermission(state.tree())) {
             return new Outcome(state, null); // The step is already applied: this is a retry after a lost response.
         }
         Rejection rejection = rejection(state, draft, move);
@@ -85,7 +85,7 @@ final class MoveHandler implements Handler<Command.Move> {
         if (!draft.has(MOVES)) {
             return Rejection.of(ErrorCode.BAD_ARGUMENTS, MOVES.notReached());
         }
-        if (!draft.access().isAdministrator(state.tree())) {
+        if (!draft.access().hasAdminPermission(state.tree())) {
             return Rejection.of(ErrorCode.NO_AUTH, "a move needs ADMIN on " + SystemPaths.ZOOKEEPER);
         }
         if (to.sourceZxid() > SOURCE_ZXID_MAX

@@ -31,7 +31,7 @@ final class RaiseFeatureLevelHandler implements Handler<Command.RaiseFeatureLeve
 
     @Override
     public Result apply(Draft draft, Command.RaiseFeatureLevel raise) {
-        Denial denial = draft.access().lacking(Duty.MEMBERS, draft.tree());
+        Denial denial = draft.access().lackingInLog(Duty.MEMBERS, draft.tree());
         if (denial != null) {
             return Rejection.of(denial).at(draft, "");
         }

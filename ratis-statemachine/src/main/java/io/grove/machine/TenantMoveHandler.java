@@ -62,7 +62,7 @@ final class TenantMoveHandler implements Handler<Command.MoveTenant> {
 
     @Override
     public Result apply(Draft draft, Command.MoveTenant move) {
-        if (!draft.access().isAdministrator(draft.tree())) {
+        if (!draft.access().hasAdminPermission(draft.tree())) {
             return rejected(draft, ErrorCode.NO_AUTH, "moving a tenant needs ADMIN on " + SystemPaths.ZOOKEEPER);
         }
         Tenant tenant = draft.policy().tenants().get(move.tenant());

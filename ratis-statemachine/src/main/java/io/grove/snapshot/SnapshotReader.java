@@ -27,6 +27,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Reads a snapshot and checks everything in it: every chunk before its first byte is used, the order and the number of
@@ -84,6 +85,17 @@ public final class SnapshotReader {
         } catch (IllegalArgumentException e) {
             // The constructors of the state's classes throw this when the snapshot's items are inconsistent.
             throw new FormatException("the parts of the snapshot contradict each other: " + e.getMessage(), e);
+        }
+    }
+
+    /** Passes a snapshot's items to a consumer, without building the state or verifying its digest. */
+    public static void forEachItem(InputStream in, Consumer<SnapshotItem> consumer) throws IOException {
+        SnapshotFormat.readPreamble(in);
+        try (ChunkInputStream chunks = new ChunkInputStream(in);
+                ItemReader items = new ItemReader(chunks)) {
+            for (SnapshotItem item = items.next(); item != null; item = items.next()) {
+                consumer.accept(item);
+            }
         }
     }
 

@@ -33,6 +33,23 @@ public record Acl(List<AclEntry> entries) {
         return this == OPEN || entries.equals(OPEN.entries);
     }
 
+    /** Whether it denies anything to anyone. */
+    public boolean restricts() {
+        if (isOpen()) {
+            return false;
+        }
+        int ofAnyone = 0;
+        for (AclEntry entry : entries) {
+            ofAnyone |= entry.identity().equals(Identity.ANYONE) ? entry.permissions() : 0;
+        }
+        return ofAnyone != Permission.ALL;
+    }
+
+    /** Whether it contains the hash of a password. */
+    public boolean hasPasswordHashes() {
+        return entries.stream().anyMatch(entry -> entry.identity().scheme().equals(Identity.DIGEST));
+    }
+
     /** This ACL as shown to callers without ADMIN: password digests are left out. */
     public Acl masked() {
         return new Acl(entries.stream().map(Acl::masked).toList());

@@ -4,7 +4,7 @@ import java.util.List;
 
 /** The znodes that every tree has from the beginning, and that cannot be deleted. */
 public final class SystemPaths {
-    /** ADMIN on this znode allows a caller to administer sessions. */
+    /** ADMIN on this znode makes a caller an administrator, unless everyone has it. */
     public static final ZnodePath ZOOKEEPER = new ZnodePath("/zookeeper");
 
     /** Its data is the member list. */

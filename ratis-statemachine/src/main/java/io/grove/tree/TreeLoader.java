@@ -30,6 +30,7 @@ public final class TreeLoader {
     private final List<String> names = new ArrayList<>();
     private final ZnodeVisitor visitor;
     private int count;
+    private long restrictedCount;
 
     /** A loader that only builds the tree. */
     public TreeLoader() {
@@ -60,6 +61,7 @@ public final class TreeLoader {
         Znode znode = Znode.restored(stat, createCount, shared(acl), data);
         open.push(new Open(path, znode, stat.numChildren(), children.size()));
         count++;
+        restrictedCount += ZnodeTree.restrictions(acl);
     }
 
     /** Returns the tree. The loader must not be used afterwards. */
@@ -70,7 +72,7 @@ public final class TreeLoader {
         while (open.size() > 1) {
             closeLast();
         }
-        return new ZnodeTree(completed());
+        return new ZnodeTree(completed(), restrictedCount);
     }
 
     /** Shares the parent's ACL instance if the ACL is equal, as it is for most znodes. */

@@ -1,6 +1,5 @@
 package io.grove.tree;
 
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,9 +12,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ZnodeTree {
     private final Znode root;
+    private final long restrictedCount;
 
-    ZnodeTree(Znode root) {
+    ZnodeTree(Znode root, long restrictedCount) {
         this.root = root;
+        this.restrictedCount = restrictedCount;
     }
 
     /** The tree that every ensemble begins with: a root and the znodes of {@link SystemPaths}. */
@@ -24,7 +25,7 @@ public final class ZnodeTree {
                 .withPlaced(SystemPaths.CONFIG.name(), Znode.initial(Acl.WORLD_READ))
                 .withPlaced(SystemPaths.QUOTA.name(), Znode.initial(Acl.OPEN));
         Znode root = Znode.initial(Acl.OPEN).withPlaced(SystemPaths.ZOOKEEPER.name(), zookeeper);
-        return new ZnodeTree(root);
+        return new ZnodeTree(root, restrictions(Acl.WORLD_READ));
     }
 
     /** The root. */
@@ -35,6 +36,26 @@ public final class ZnodeTree {
     /** Number of znodes, the root included. */
     public long znodeCount() {
         return root.znodes();
+    }
+
+    /** The number of znodes whose ACL {@linkplain Acl#restricts restricts} anything. */
+    public long restrictedCount() {
+        return restrictedCount;
+    }
+
+    /** Whether any ACL restricts anything, apart from the read-only ACL that the member list has from the start. */
+    public boolean isProtected() {
+        Znode config = find(SystemPaths.CONFIG);
+        return restrictedCount > (config != null && config.acl().equals(Acl.WORLD_READ) ? 1 : 0);
+    }
+
+    /** What a znode with this ACL adds to {@link #restrictedCount}. */
+    static int restrictions(Acl acl) {
+        return acl.restricts() ? 1 : 0;
+    }
+
+    private static int restrictions(@Nullable Znode znode) {
+        return znode == null ? 0 : restrictions(znode.acl());
     }
 
     /** The znode at a path, or null if there is none. */
@@ -53,7 +74,8 @@ public final class ZnodeTree {
 
     /** Adds a znode whose path is free, and updates its parent's create count and pzxid. */
     public ZnodeTree create(ZnodePath path, Znode znode, long zxid) {
-        return rewrite(path.parent(), parent -> parent.withCreated(path.name(), znode, zxid));
+        Trail parent = existing(path.parent());
+        return parent.with(parent.znode().withCreated(path.name(), znode, zxid), restrictions(znode));
     }
 
     /** Removes a childless znode other than the root, and updates its parent's pzxid. */
@@ -61,7 +83,9 @@ public final class ZnodeTree {
         if (path.isRoot()) {
             throw new IllegalStateException("PARENT_EXISTS: the root cannot be deleted");
         }
-        return rewrite(path.parent(), parent -> parent.withDeleted(path.name(), zxid));
+        Trail parent = existing(path.parent());
+        Znode old = parent.znode().child(path.name());
+        return parent.with(parent.znode().withDeleted(path.name(), zxid), -restrictions(old));
     }
 
     /**
@@ -70,22 +94,29 @@ public final class ZnodeTree {
      */
     public ZnodeTree put(ZnodePath path, Znode znode) {
         if (path.isRoot()) {
-            return new ZnodeTree(znode.withChildrenOf(root));
+            return new ZnodeTree(
+                    znode.withChildrenOf(root), restrictedCount + restrictions(znode) - restrictions(root));
         }
-        return rewrite(path.parent(), parent -> {
-            Znode old = parent.child(path.name());
-            return parent.withPlaced(path.name(), old == null ? znode : znode.withChildrenOf(old));
-        });
+        Trail parent = existing(path.parent());
+        Znode old = parent.znode().child(path.name());
+        Znode placed = old == null ? znode : znode.withChildrenOf(old);
+        return parent.with(parent.znode().withPlaced(path.name(), placed), restrictions(znode) - restrictions(old));
     }
 
     /** Removes a znode that is not the root. Its parent's create count and pzxid do not change. */
     public ZnodeTree remove(ZnodePath path) {
-        return rewrite(path.parent(), parent -> parent.withPlaced(path.name(), null));
+        long removed = 0;
+        for (TreeWalk walk = walk(path); walk.advance(); ) {
+            removed += restrictions(walk.znode());
+        }
+        Trail parent = existing(path.parent());
+        return parent.with(parent.znode().withPlaced(path.name(), null), -removed);
     }
 
     /** Sets the access control list of a znode. */
     public ZnodeTree setAcl(ZnodePath path, Acl acl) {
-        return rewrite(path, znode -> znode.withAcl(acl));
+        Trail trail = existing(path);
+        return trail.with(trail.znode().withAcl(acl), restrictions(acl) - restrictions(trail.znode()));
     }
 
     /** Passes every znode to the visitor, a parent before its children, children in the order of their names. */
@@ -111,15 +142,14 @@ public final class ZnodeTree {
 
     /** The znode at a path with its ancestors, or null if there is none. */
     public @Nullable Trail trail(ZnodePath path) {
-        return Trail.of(root, path);
+        return Trail.of(this, path);
     }
 
-    /** Changes a znode, and copies all its ancestors. */
-    private ZnodeTree rewrite(ZnodePath path, UnaryOperator<Znode> change) {
+    private Trail existing(ZnodePath path) {
         Trail trail = trail(path);
         if (trail == null) {
             throw new IllegalStateException("PARENT_EXISTS: no znode " + path);
         }
-        return trail.with(change.apply(trail.znode()));
+        return trail;
     }
 }

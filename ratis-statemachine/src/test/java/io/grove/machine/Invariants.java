@@ -28,6 +28,14 @@ public final class Invariants {
         return StateDigest.of(content, state.zxid(), state.timeMs(), state.featureLevel(), state.move());
     }
 
+    private static long restrictedCount(MachineState state) {
+        long count = 0;
+        for (var walk = state.tree().walk(); walk.advance(); ) {
+            count += walk.znode().acl().restricts() ? 1 : 0;
+        }
+        return count;
+    }
+
     /** Checks one state. */
     public static void check(MachineState state) {
         checkParents(state);
@@ -40,6 +48,10 @@ public final class Invariants {
                 state.footprint().equals(Footprint.of(state.tree(), state.sessions(), state.quotas(), state.access())),
                 "APPLY_IS_DETERMINISTIC",
                 () -> "the footprint kept by the commands is not that of the state");
+        require(
+                state.tree().restrictedCount() == restrictedCount(state),
+                "APPLY_IS_DETERMINISTIC",
+                () -> "the tree has miscounted its restricting ACLs");
         require(
                 state.sessions().clientCount()
                         == StreamSupport.stream(state.sessions().spliterator(), false)

@@ -21,6 +21,6 @@ public final class BrokenTrees {
 
     /** Returns a tree with wrong totals: the root subtracts the counts of {@code before}, a child that it never had. */
     private static ZnodeTree withBefore(Znode before) {
-        return new ZnodeTree(ZnodeTree.initial().root().withChild(SystemPaths.ZOOKEEPER.name(), before, before()));
+        return new ZnodeTree(ZnodeTree.initial().root().withChild(SystemPaths.ZOOKEEPER.name(), before, before()), 1);
     }
 }

@@ -118,11 +118,12 @@ public final class GroveServer implements AutoCloseable {
         this.config = config;
         ClockSkew skew = new ClockSkew(ticker);
         tokens = new Tokens(config, ticker, skew, scheduler);
-        Authenticator authenticator = Authenticator.load(
-                        config.get(Settings.DIGEST_ALGORITHM), config.get(Settings.SUPER_DIGEST))
-                .withTokens(tokens);
         observation = new Observation(config, ticker);
         peers = new Peers(config, this::log, certificates, ticker, scheduler);
+        Authenticator authenticator = Authenticator.load(
+                        config.get(Settings.DIGEST_ALGORITHM), config.get(Settings.SUPER_DIGEST))
+                .withTokens(tokens)
+                .withOperators(peers.operators());
         CorePorts ports = new CorePorts(
                 ticker,
                 scheduler,
@@ -228,6 +229,7 @@ public final class GroveServer implements AutoCloseable {
         // as alive.
         observation.start(services, replication.readiness()::probe, endpoints.commands(), tls);
         replication.start(observation.audit());
+        peers.operators().writeSecret();
         tokens.start();
     }
 

@@ -32,6 +32,7 @@ final class Peers implements AutoCloseable {
     private final PeerDialer dialer;
     private final PeerForwarder forwarder;
     private final PeerCalls calls;
+    private final Operators operators;
     private @Nullable PeerGrpcService service;
     private @Nullable PeerServer server;
 
@@ -59,6 +60,7 @@ final class Peers implements AutoCloseable {
         dialer = new PeerDialer(tls, CoreSettings.route(config), () -> log.get().recognition());
         forwarder = new PeerForwarder(config, id -> member(log.get(), id), dialer, scheduler, ticker);
         calls = new PeerCalls(config.ensemble().cluster(), dialer);
+        operators = new Operators(config, () -> log.get().membership(), calls);
     }
 
     private static Member member(RatisNode log, MemberId id) {
@@ -94,6 +96,10 @@ final class Peers implements AutoCloseable {
         return calls;
     }
 
+    Operators operators() {
+        return operators;
+    }
+
     /**
      * Opens the peer port. Other members' consoles query it for the status and audit records that {@code clients}
      * provides.
@@ -113,6 +119,7 @@ final class Peers implements AutoCloseable {
                 log.recognition(),
                 service,
                 replication.digestService(),
+                operators.service(),
                 new ConnectionGrpcService(core::connectionsHere),
                 new ConsoleGrpcService(clients::status, clients::auditRecords));
         log.streams().accept(service::serviceFor);

@@ -14,6 +14,8 @@ import io.grove.client.Permission;
 import io.grove.client.Tenant;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 
@@ -48,8 +50,8 @@ record Teams(String system, List<String> addresses) {
         return ClientConfig.of(address).withCredentials(List.of(Credential.digest(user, user)));
     }
 
-    /** Makes the root of each team; in Grove, a tenant without limits. */
-    void create() throws IOException {
+    /** Makes the root of each team; in Grove, a tenant without limits. The members' data is in this directory. */
+    void create(Path members) throws IOException {
         if (!isGrove()) {
             try (LoadClient client = client(QUIET, 0)) {
                 List.of(QUIET, NOISY)
@@ -57,10 +59,14 @@ record Teams(String system, List<String> addresses) {
             }
             return;
         }
+        String operator =
+                Files.readString(members.resolve("m1/data/operator.auth")).strip();
         ClientConfig administrator = config(addresses.get(0), "admin");
-        try (GroveClient client = Grove.connect(administrator);
-                GroveAdmin admin = Grove.admin(administrator)) {
+        List<Credential> both = List.of(Credential.digest("admin", "admin"), Credential.parse(operator));
+        try (GroveClient client = Grove.connect(administrator.withCredentials(both))) {
             client.setAcl("/zookeeper", Acl.callerOnly(), AclOptions.any()).join();
+        }
+        try (GroveAdmin admin = Grove.admin(administrator)) {
             admin.changePolicy(tenant(QUIET, 0)).join();
             admin.changePolicy(tenant(NOISY, 0)).join();
         }

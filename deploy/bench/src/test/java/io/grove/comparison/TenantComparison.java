@@ -90,7 +90,7 @@ final class TenantComparison implements Callable<Integer> {
                 system.start();
                 system.awaitReady(Deadline.after(Duration.ofMinutes(2)));
                 EqualTerms.require(system);
-                table.append(measure(name, system));
+                table.append(measure(name, system, directory.resolve(name)));
             }
         }
         String result = "%d cores, JDK %s; %,d sessions, %d rounds of %d s.\n%s\n\n%s"
@@ -110,10 +110,10 @@ final class TenantComparison implements Callable<Integer> {
     }
 
     /** Returns the rows of a system: without a limit, and for Grove then with each limit. */
-    private String measure(String name, ComparedSystem system) throws Exception {
+    private String measure(String name, ComparedSystem system, Path members) throws Exception {
         Teams teams = new Teams(
                 name, ComparedSystem.members().stream().map(system::address).toList());
-        teams.create();
+        teams.create(members);
         Process flood = start(teams);
         try (QuietTeam quiet = new QuietTeam(teams)) {
             rounds(system, quiet, flood, 1);

@@ -10,10 +10,12 @@ import static io.grove.server.config.ValueForms.hash;
 import static io.grove.server.config.ValueForms.matching;
 import static io.grove.server.config.ValueForms.members;
 import static io.grove.server.config.ValueForms.optionalDirectory;
+import static io.grove.server.config.ValueForms.optionalIdentity;
 import static io.grove.server.config.ValueForms.optionalWords;
 import static io.grove.server.config.ValueForms.yesOrNo;
 
 import io.grove.api.internal.text.ZoneName;
+import io.grove.tree.Identity;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -214,6 +216,11 @@ public final class Settings {
                     "The `digest` identity of the superuser, who passes every access check. Empty: no superuser. Must"
                             + " be the same on all members.")
             .secret());
+
+    public static final Setting<Optional<Identity>> FIRST_ADMINISTRATOR = ROWS.add(optionalIdentity(
+            "first.administrator",
+            "While no administrator is named, this identity may change the policy and the ACL of `/zookeeper`, and so"
+                    + " name one. Empty: that needs the superuser or a member's `operator.auth`."));
 
     public static final Setting<String> BOOTSTRAP_CLOSED_PATH = ROWS.add(matching(
             "bootstrap.closed.path",

@@ -2,6 +2,8 @@ package io.grove.server.config;
 
 import io.grove.api.internal.text.DurationText;
 import io.grove.api.internal.text.HomeDirectory;
+import io.grove.tree.AclSchemes;
+import io.grove.tree.Identity;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -122,6 +124,22 @@ final class ValueForms {
     static Setting<Optional<Path>> optionalDirectory(String key, String meaning) {
         return new Setting<>(
                 key, "", "a directory path, or empty", file(key, meaning).parser(), meaning);
+    }
+
+    /** An identity that a caller can prove without the policy, and that contains no password hash. */
+    static Setting<Optional<Identity>> optionalIdentity(String key, String meaning) {
+        Function<String, Optional<Identity>> parser = text -> {
+            if (text.isEmpty()) {
+                return Optional.empty();
+            }
+            require(text.matches("(x509|jwt|sasl|ip|x-[^:]+):.+"), text);
+            String[] parts = text.split(":", 2);
+            Identity identity = new Identity(parts[0], parts[1]);
+            require(AclSchemes.isValid(identity, true), text);
+            return Optional.of(identity);
+        };
+        String allowed = "an `x509`, `jwt`, `sasl`, `ip` or custom identity, such as `x509:CN=admin`, or empty";
+        return new Setting<>(key, "", allowed, parser, meaning);
     }
 
     /**

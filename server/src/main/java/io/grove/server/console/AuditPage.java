@@ -12,8 +12,8 @@ import io.grove.server.http.HttpReply;
 import io.grove.server.members.Description;
 import io.grove.server.members.MemberAdministration;
 import io.grove.server.peer.PeerCalls;
-import io.grove.server.pipeline.MemberCore;
 import io.grove.server.read.Visibility;
+import io.grove.tree.Caller;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -24,7 +24,6 @@ import java.util.stream.Stream;
 final class AuditPage implements Page {
     private static final int LIMIT_MAX = 1_000;
 
-    private final MemberCore core;
     private final MemberAdministration members;
     private final MemberCalls calls;
     private final GrpcEndpoint self;
@@ -34,14 +33,12 @@ final class AuditPage implements Page {
 
     /** {@code isEnabled} is whether this member writes an audit log. */
     AuditPage(
-            MemberCore core,
             MemberAdministration members,
             MemberCalls calls,
             GrpcEndpoint self,
             PeerCalls peers,
             Rejections rejections,
             boolean isEnabled) {
-        this.core = core;
         this.members = members;
         this.calls = calls;
         this.self = self;
@@ -56,7 +53,8 @@ final class AuditPage implements Page {
         String until = visit.parameter("until_ms", "0");
         String limit = visit.parameter("limit", "100");
         String tenant = visit.parameter("tenant", "");
-        Visibility visibility = Visibility.of(core.state(), calls.viewer(visit).caller());
+        Caller caller = calls.viewer(visit).caller();
+        Visibility visibility = self.readableRecords().searchable(caller);
         if (!since.matches("[0-9]{1,18}") || !until.matches("[0-9]{1,18}")) {
             receiver.accept(rejections.badArguments(visit.request(), "since_ms and until_ms must be in milliseconds"));
         } else if (!limit.matches("[1-9][0-9]{0,3}") || Integer.parseInt(limit) > LIMIT_MAX) {
@@ -72,7 +70,7 @@ final class AuditPage implements Page {
                     .addAllTenants(tenant.isEmpty() ? visibility.names() : List.of(tenant))
                     .setAsOwner(!visibility.isWhole())
                     .build();
-            rejections.deliver(queryMembers(request), visit, receiver);
+            rejections.deliver(queryMembers(request, caller, visibility), visit, receiver);
         } else {
             // The user may not read these records. The call is made as a normal client call, so that it is rejected and
             // audited as usual.
@@ -88,7 +86,8 @@ final class AuditPage implements Page {
      * Queries all members. A rejection by this member fails the request; another member that does not respond is only
      * listed as missing.
      */
-    private CompletableFuture<HttpReply> queryMembers(ListAuditRecordsRequest request) {
+    private CompletableFuture<HttpReply> queryMembers(
+            ListAuditRecordsRequest request, Caller caller, Visibility visibility) {
         Description known = members.describe();
         CompletableFuture<List<AuditRecord>> found = AuditedMembers.newest(request, self::auditRecords);
         List<String> missing = new CopyOnWriteArrayList<>();
@@ -106,7 +105,9 @@ final class AuditPage implements Page {
                                 Stream.concat(some.stream(), more.stream()).toList());
             }
         }
-        return found.thenApply(records -> response(records, request.getPageSize(), missing));
+        return found.thenCompose(records ->
+                        self.readableRecords().check(caller, visibility, request.getPath(), records, records))
+                .thenApply(records -> response(records, request.getPageSize(), missing));
     }
 
     private HttpReply response(List<AuditRecord> found, int limit, List<String> missing) {

@@ -69,10 +69,9 @@ final class ConsoleService implements HttpService, AutoCloseable {
                 case LOCKS -> read(new LocksPage(members, core, rejections, pages));
                 case SESSIONS -> read(new SessionsPage(services, members, peers, rejections));
                 case MEMBERS -> read(new MembersPage(services, members, clients, peers, rejections));
-                case AUDIT ->
-                    read(new AuditPage(core, services.members(), members, clients, peers, rejections, isAudited));
+                case AUDIT -> read(new AuditPage(services.members(), members, clients, peers, rejections, isAudited));
                 case HISTORY -> read(new HistoryPage(core, members, rejections, pages));
-                case TIMELINE -> read(new TimelinePage(core, services.members(), members, clients, peers, rejections));
+                case TIMELINE -> read(new TimelinePage(services.members(), members, clients, peers, rejections));
                 case UNDELETE ->
                     read(new UndeletePage(core, members, rejections, pages, config.get(Settings.REQUEST_BYTES_MAX)));
             };

@@ -2,7 +2,6 @@ package io.grove.server.console;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import io.grove.access.Duty;
 import io.grove.api.internal.health.Absent;
 import io.grove.api.internal.health.Diagnosis;
 import io.grove.api.internal.health.Finding;
@@ -10,6 +9,7 @@ import io.grove.api.internal.health.ProductionRules;
 import io.grove.api.v1.GetStatusResponse;
 import io.grove.api.v1.Health;
 import io.grove.api.v1.MemberLink;
+import io.grove.machine.MachineState;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
 import io.grove.server.endpoint.EndpointServices;
@@ -53,8 +53,8 @@ final class MembersPage implements Page {
     @Override
     public void respond(Visit visit, Consumer<HttpReply> receiver) {
         Description known = services.members().describe();
-        boolean mayObserve =
-                calls.viewer(visit).has(Duty.OBSERVE, services.core().state());
+        MachineState state = services.core().state();
+        boolean mayObserve = state.accessOf(calls.viewer(visit).caller()).maySeeSetup(state.tree());
         Map<Member, CompletableFuture<StatusResult>> results = new LinkedHashMap<>();
         known.membership()
                 .all()

@@ -1,6 +1,8 @@
 package io.grove.server.console;
 
 import io.grove.server.endpoint.grpc.json.JsonCalls;
+import io.grove.server.endpoint.grpc.mapping.ErrorMapping;
+import io.grove.server.endpoint.grpc.mapping.RejectedException;
 import io.grove.server.http.HttpRejection;
 import io.grove.server.http.HttpReply;
 import io.grove.server.http.HttpRequestHead;
@@ -110,6 +112,9 @@ final class Rejections {
     private HttpReply response(HttpRequestHead request, Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        if (cause instanceof RejectedException rejected) {
+            cause = ErrorMapping.toException(rejected.rejection());
+        }
         if (cause instanceof StatusRuntimeException rejection) {
             Metadata trailers = rejection.getTrailers();
             return calls.failure(request, rejection.getStatus(), trailers == null ? new Metadata() : trailers);
@@ -122,7 +127,8 @@ final class Rejections {
     }
 
     /** Parses the {@code path} parameter. If it is invalid, sends a rejection to the receiver and returns null. */
-    @Nullable ZnodePath path(Visit visit, Consumer<HttpReply> receiver) {
+    @Nullable
+    ZnodePath path(Visit visit, Consumer<HttpReply> receiver) {
         try {
             return new ZnodePath(visit.parameter("path", "/"));
         } catch (IllegalArgumentException e) {

@@ -14,13 +14,15 @@ import io.grove.server.http.HttpReply;
 import io.grove.server.members.Description;
 import io.grove.server.members.MemberAdministration;
 import io.grove.server.peer.PeerCalls;
-import io.grove.server.pipeline.MemberCore;
 import io.grove.server.read.Visibility;
 import io.grove.server.request.Operation;
+import io.grove.tree.Caller;
 import io.grove.tree.ZnodePath;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -50,7 +52,6 @@ final class TimelinePage implements Page {
                             "records_thinned"))
             .toList();
 
-    private final MemberCore core;
     private final MemberAdministration members;
     private final MemberCalls calls;
     private final GrpcEndpoint self;
@@ -58,13 +59,11 @@ final class TimelinePage implements Page {
     private final Rejections rejections;
 
     TimelinePage(
-            MemberCore core,
             MemberAdministration members,
             MemberCalls calls,
             GrpcEndpoint self,
             PeerCalls peers,
             Rejections rejections) {
-        this.core = core;
         this.members = members;
         this.calls = calls;
         this.self = self;
@@ -74,7 +73,8 @@ final class TimelinePage implements Page {
 
     @Override
     public void respond(Visit visit, Consumer<HttpReply> receiver) {
-        Visibility visibility = Visibility.of(core.state(), calls.viewer(visit).caller());
+        Caller caller = calls.viewer(visit).caller();
+        Visibility visibility = self.readableRecords().searchable(caller);
         if (visibility.isEmpty()) {
             // The user may not read audit records. The call is made as a normal client call, so that it is rejected and
             // audited as usual.
@@ -106,12 +106,16 @@ final class TimelinePage implements Page {
                 .filter(member -> member.id().value().equals(id))
                 .findFirst()
                 .orElse(null);
+        Function<ListAuditRecordsResponse, CompletableFuture<JsonObject>> checked = found -> self.readableRecords()
+                .check(caller, visibility, path.value(), found.getRecordsList(), json(found, path));
         CompletableFuture<JsonObject> page;
         if (id.equals(known.self().id().value())) {
-            page = self.auditRecords(request).thenApply(found -> json(found, path));
+            page = self.auditRecords(request).thenCompose(checked);
         } else if (other != null) {
             page = peers.auditRecords(other.peerAddress(), request)
-                    .handle((found, silent) -> silent == null ? json(found, path) : new JsonObject());
+                    .thenApply(Optional::of)
+                    .exceptionally(_ -> Optional.empty())
+                    .thenCompose(found -> found.map(checked).orElseGet(() -> CompletableFuture.completedFuture(new JsonObject())));
         } else {
             receiver.accept(rejections.badArguments(visit.request(), "the ensemble has no such member"));
             return;

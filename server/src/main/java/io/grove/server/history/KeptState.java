@@ -76,7 +76,7 @@ public final class KeptState {
         if (state.zxid() == present.zxid()) {
             return true;
         }
-        if (present.access().isBeforeArrival(path, state.zxid()) && !access.has(Duty.BACKUP, present.tree())) {
+        if (present.access().isBeforeArrival(path, state.zxid()) && !access.isNamedFor(Duty.BACKUP, present.tree())) {
             return false;
         }
         Znode now = findInPresent(path);

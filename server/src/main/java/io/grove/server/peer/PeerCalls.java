@@ -12,7 +12,11 @@ import io.grove.peer.v1.DescribeConnectionsRequest;
 import io.grove.peer.v1.DescribeConnectionsResponse;
 import io.grove.peer.v1.DescribeMembersRequest;
 import io.grove.peer.v1.DescribeMembersResponse;
+import io.grove.peer.v1.GetSecretHashRequest;
+import io.grove.peer.v1.GetSecretHashResponse;
+import io.grove.peer.v1.OperatorServiceGrpc;
 import io.grove.peer.v1.PeerServiceGrpc;
+import io.grove.replication.Member;
 import io.grove.replication.Membership;
 import io.grove.replication.TlsFailure;
 import io.grove.server.members.ChangeOrder;
@@ -144,6 +148,16 @@ public final class PeerCalls implements MemberCalls, AutoCloseable {
                 DESCRIBE_MS,
                 ConnectionServiceGrpc::newStub,
                 (stub, observer) -> stub.describeConnections(request, observer));
+    }
+
+    /** Asks a member for the hash of its operator secret; the hash is empty if another member answers. */
+    public CompletableFuture<String> operatorHash(Member member) {
+        CompletableFuture<GetSecretHashResponse> response = call(
+                member.peerAddress(),
+                DESCRIBE_MS,
+                OperatorServiceGrpc::newStub,
+                (stub, observer) -> stub.getSecretHash(GetSecretHashRequest.getDefaultInstance(), observer));
+        return response.thenApply(own -> own.getMember().equals(member.id().value()) ? own.getHash() : "");
     }
 
     private <A> CompletableFuture<A> call(

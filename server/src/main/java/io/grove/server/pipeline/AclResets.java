@@ -1,5 +1,6 @@
 package io.grove.server.pipeline;
 
+import io.grove.access.Administrators;
 import io.grove.access.Denial;
 import io.grove.machine.MachineState;
 import io.grove.server.request.Reply;
@@ -39,14 +40,16 @@ public record AclResets(MemberCore core) {
 
     private static Reply.@Nullable Rejection rejection(MachineState state, Caller caller) {
         if (!state.accessOf(caller).isAdministrator(state.tree())) {
-            return noAuth("only an administrator can reset an ACL, and the caller lacks ADMIN on /zookeeper");
+            return state.hasAdministrators()
+                    ? noAuth("only an administrator can reset an ACL, and the caller lacks ADMIN on /zookeeper")
+                    : Reply.Rejection.of(Administrators.operatorNeeded("resetting an ACL"), SystemPaths.ZOOKEEPER);
         }
         Caller withoutCredentials = new Caller(caller.identities().stream()
                 .filter(identity -> identity.scheme().equals(Identity.IP))
                 .toList());
-        return state.accessOf(withoutCredentials).isAdministrator(state.tree())
-                ? noAuth("an ACL can be reset only where administration is restricted, and a client without"
-                        + " credentials has ADMIN on /zookeeper")
+        return !caller.isSuper() && state.accessOf(withoutCredentials).isAdministrator(state.tree())
+                ? noAuth("an address is not enough to reset an ACL, and a client without credentials at the caller's"
+                        + " address has ADMIN on /zookeeper")
                 : null;
     }
 

@@ -88,7 +88,9 @@ final class ClientSessions {
     }
 
     private Reply.@Nullable Rejection checkConnections(Owner owner, Caller caller) {
-        if (connections.admitsSession(owner.address()) || SessionSlots.isPrivileged(caller, state.current())) {
+        MachineState current = state.current();
+        if (connections.admitsSession(owner.address())
+                || current.accessOf(caller).isAdministrator(current.tree())) {
             return null;
         }
         // Sessions are evicted to free connections for new sessions only here, on a rejection; otherwise a failover

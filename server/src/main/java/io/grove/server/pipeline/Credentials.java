@@ -2,6 +2,7 @@ package io.grove.server.pipeline;
 
 import io.grove.access.AccessEdit;
 import io.grove.access.AccessTable;
+import io.grove.access.Administrators;
 import io.grove.access.EditRejectedException;
 import io.grove.machine.MachineState;
 import io.grove.server.config.GroveConfig;
@@ -13,6 +14,7 @@ import io.grove.server.request.ReadOptions;
 import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply.Rejection;
 import io.grove.server.security.Authenticator;
+import io.grove.server.security.OperatorSecret;
 import io.grove.server.security.PasswordGuard;
 import io.grove.server.security.ShownSecret;
 import io.grove.server.security.TokenVerdict;
@@ -125,12 +127,34 @@ public final class Credentials {
         }
         ShownSecret secret = scheme.equals(Identity.DIGEST) ? ShownSecret.in(credential) : null;
         if (secret != null) {
-            return whenCertain(
-                    owner, root -> secret.provenUnder(root.access()) != null, root -> ofSecret(secret, root));
+            String member = secret.member();
+            return member != null
+                    ? ofOperator(owner, member, secret.hash())
+                    : whenCertain(
+                            owner, root -> secret.provenUnder(root.access()) != null, root -> ofSecret(secret, root));
         }
         Optional<Caller> found = ports.authenticator().authenticate(scheme, credential);
         return CompletableFuture.completedFuture(
                 found.map(Proof::of).orElseGet(() -> Proof.failed("the credential is not accepted")));
+    }
+
+    /** Checking may take a call to another member, so it needs admission like a request. */
+    private CompletableFuture<Proof> ofOperator(Owner owner, String member, String hash) {
+        Rejection overload = admission.admit(owner, 1);
+        if (overload != null) {
+            return CompletableFuture.completedFuture(Proof.rejected(overload));
+        }
+        return ports.authenticator().operators().of(member).handle((expected, silence) -> {
+            admission.release(owner, 1);
+            if (silence != null) {
+                return Proof.failed("member " + member + " does not answer, so its " + Administrators.OPERATOR_FILE
+                        + " cannot be checked: use the file of a running member");
+            }
+            return hash.equals(expected)
+                    ? Proof.of(OperatorSecret.provenBy(member))
+                    : Proof.failed("this is not the current " + Administrators.OPERATOR_FILE + " of a member " + member
+                            + ": a member replaces the file at each start");
+        });
     }
 
     private static Proof ofSecret(ShownSecret secret, MachineState root) {
@@ -223,11 +247,12 @@ public final class Credentials {
      * Rejects a change after which this member would reject the administrator who makes it. The state machine finds all
      * other lockouts, but does not know the settings of members.
      */
-    @Nullable Rejection rejectionOfLockout(Caller caller, List<AccessEdit> edits) {
+    @Nullable
+    Rejection rejectionOfLockout(Caller caller, List<AccessEdit> edits) {
         MachineState root = state.current();
         if (!isRequired
                 || !isUnauthenticated(caller, AccessTable.EMPTY)
-                || !root.accessOf(caller).isAdministrator(root.tree())) {
+                || !root.accessOf(caller).hasAdminPermission(root.tree())) {
             return null;
         }
         try {

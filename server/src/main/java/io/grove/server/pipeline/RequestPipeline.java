@@ -100,6 +100,7 @@ public final class RequestPipeline {
     private final CorePorts ports;
     private final RequestRules rules;
     private final Credentials credentials;
+    private final OperatorGate gate;
     private final GrantReports reports;
     private final AdmissionController admission;
     private final OutboxBudget outboxes;
@@ -128,6 +129,7 @@ public final class RequestPipeline {
                 config,
                 ports.authenticator().extensions(),
                 new OtherMembers(() -> state.current().featureLevel()));
+        gate = new OperatorGate(config.get(Settings.FIRST_ADMINISTRATOR));
         reports = new GrantReports(ports.ticker());
         admission = new AdmissionController(
                 config.get(Settings.REQUESTS_IN_FLIGHT_MAX), config.get(Settings.BYTES_IN_FLIGHT_MAX));
@@ -141,7 +143,7 @@ public final class RequestPipeline {
         reserves.add(Reserves.WATCHES_BYTES, watchStreams.watchLimits().memory());
         reserves.add(Reserves.WATCH_STREAMS, watchStreams.streams());
         UnarySteps steps = new UnarySteps(state, admission, reads.gate(), throttle, ports.scheduler());
-        unaryCalls = new UnaryCalls(state, steps, writes, reads, sessions, heartbeats);
+        unaryCalls = new UnaryCalls(state, steps, writes, reads, sessions, heartbeats, gate);
         tenantCalls = new TenantCalls(state, tenants, steps, unaryCalls);
     }
 
@@ -257,7 +259,7 @@ public final class RequestPipeline {
                 new ReadBackpressure(state, ports.scheduler(), connection, ownWrites.lane(), share);
         StreamReads ownReads =
                 new StreamReads(state, reads, ports.scheduler(), connection, share, order, watches, backpressure);
-        StreamIdentity identity = new StreamIdentity(state, credentials, connection, ownWrites::endAfterWrites);
+        StreamIdentity identity = new StreamIdentity(state, credentials, gate, connection, ownWrites::endAfterWrites);
         StreamRestore restore = new StreamRestore(state, ports.scheduler(), config, order, watches);
         return new StreamRequests(state, connection, order, ownWrites, ownReads, restore, identity, reports);
     }

@@ -49,7 +49,8 @@ final class SessionSlots implements AppliedObserver {
         eviction.check();
         int count = state.sessions().clientCount() + openings.size();
         if (!usage.allowsNearlyAll(owner, 1, (long) sessionsMax - count)
-                && (count >= sessionsMax + SessionEviction.ADMINISTRATOR_SLOTS || !isPrivileged(caller, state))) {
+                && (count >= sessionsMax + SessionEviction.ADMINISTRATOR_SLOTS
+                        || !state.accessOf(caller).isAdministrator(state.tree()))) {
             String rest = count < sessionsMax ? ", and the rest are reserved for clients with fewer sessions" : "";
             return Reply.Rejection.overloaded(
                     Overload.SESSIONS,
@@ -59,12 +60,6 @@ final class SessionSlots implements AppliedObserver {
         openings.put(opening, owner);
         usage.add(owner, 1);
         return null;
-    }
-
-    /** Whether a caller is an administrator, and not just because administration is open to every client. */
-    static boolean isPrivileged(Caller caller, MachineState state) {
-        return state.accessOf(caller).isAdministrator(state.tree())
-                && !state.accessOf(Caller.ANONYMOUS).isAdministrator(state.tree());
     }
 
     /** Releases the slot of an open request that has succeeded or failed. May be called repeatedly. */

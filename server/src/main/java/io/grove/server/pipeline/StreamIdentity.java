@@ -4,6 +4,7 @@ import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply;
+import io.grove.server.request.Request;
 import io.grove.server.session.SessionConnection;
 import io.grove.server.state.LocalState;
 import io.grove.server.time.ScheduledTask;
@@ -30,6 +31,7 @@ final class StreamIdentity {
 
     private final LocalState state;
     private final Credentials credentials;
+    private final OperatorGate gate;
     private final SessionConnection connection;
     private final Consumer<Reply.Rejection> end;
 
@@ -40,11 +42,21 @@ final class StreamIdentity {
 
     /** {@code end} ends the stream, after its earlier writes. */
     StreamIdentity(
-            LocalState state, Credentials credentials, SessionConnection connection, Consumer<Reply.Rejection> end) {
+            LocalState state,
+            Credentials credentials,
+            OperatorGate gate,
+            SessionConnection connection,
+            Consumer<Reply.Rejection> end) {
         this.state = state;
         this.credentials = credentials;
+        this.gate = gate;
         this.connection = connection;
         this.end = end;
+    }
+
+    /** Why the stream's caller may not send a write that only an operator may send; otherwise null. */
+    Reply.@Nullable Rejection rejectionOfWrite(Request.Write write) {
+        return gate.rejection(state.current(), connection.caller(), write.command());
     }
 
     /**

@@ -90,6 +90,9 @@ final class StreamRequests {
         if (rejection == null) {
             reports.check(state.current(), connection.caller(), connection.sessionId(), request);
         }
+        if (rejection == null && request instanceof Request.Write write) {
+            rejection = identity.rejectionOfWrite(write);
+        }
         boolean isWrite = writeNumber != 0 || request instanceof Request.Write;
         if (isWrite && rejection == null && !(request instanceof Request.Write)) {
             rejection = Reply.Rejection.badArguments("only writes have a write_number");

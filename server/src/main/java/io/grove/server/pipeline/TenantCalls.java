@@ -90,7 +90,7 @@ final class TenantCalls {
     Reply.@Nullable Rejection rejectionOfPolicyChange(Caller caller, List<AccessEdit> edits) {
         MachineState current = state.current();
         Access access = current.accessOf(caller);
-        List<Tenant> owned = access.isAdministrator(current.tree()) ? List.of() : access.ownedTenants();
+        List<Tenant> owned = access.hasAdminPermission(current.tree()) ? List.of() : access.ownedTenants();
         String role = edits.isEmpty() ? "" : edits.getFirst().role();
         return owned.stream()
                 .filter(tenant -> role.startsWith(tenant.rolePrefix()))

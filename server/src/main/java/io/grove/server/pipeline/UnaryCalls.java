@@ -52,10 +52,11 @@ final class UnaryCalls {
             WritePath writes,
             ReadPath reads,
             ClientSessions sessions,
-            Heartbeats heartbeats) {
+            Heartbeats heartbeats,
+            OperatorGate gate) {
         this.state = state;
         this.steps = steps;
-        this.proposals = new UnaryWrites(state, steps, writes.numbered(), heartbeats.contact());
+        this.proposals = new UnaryWrites(state, steps, writes.numbered(), heartbeats.contact(), gate);
         this.writes = writes;
         this.reads = reads;
         this.sessions = sessions;

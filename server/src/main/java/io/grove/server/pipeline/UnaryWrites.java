@@ -52,6 +52,7 @@ final class UnaryWrites {
     private final UnarySteps steps;
     private final NumberedWrites numbered;
     private final ContactMonitor contact;
+    private final OperatorGate gate;
 
     /**
      * Sends a write's command or, if a dry run showed that it lacks a permission, the substitute command that records
@@ -62,11 +63,13 @@ final class UnaryWrites {
         CompletableFuture<ServerResponse> send(Command logged, @Nullable Applied denied);
     }
 
-    UnaryWrites(LocalState state, UnarySteps steps, NumberedWrites numbered, ContactMonitor contact) {
+    UnaryWrites(
+            LocalState state, UnarySteps steps, NumberedWrites numbered, ContactMonitor contact, OperatorGate gate) {
         this.state = state;
         this.steps = steps;
         this.numbered = numbered;
         this.contact = contact;
+        this.gate = gate;
     }
 
     /** Proposes a command of a client in one of the member's sessions. */
@@ -121,7 +124,10 @@ final class UnaryWrites {
             // the write would then be denied permanently, so let the client retry elsewhere.
             return steps.completedWith(ContactMonitor.BEHIND);
         }
-        if (!Denials.isLikely(state.current(), client.caller(), command)) {
+        Function<MachineState, Reply.@Nullable Rejection> gated =
+                root -> gate.rejection(root, client.caller(), command);
+        MachineState current = state.current();
+        if (gated.apply(current) == null && !Denials.isLikely(current, client.caller(), command)) {
             return route.send(command, null);
         }
         Supplier<CompletableFuture<ServerResponse>> tried = () -> {
@@ -136,10 +142,7 @@ final class UnaryWrites {
                 owner == null ? first : Billing.ofNumbered(state.current(), owner.sessionId(), write.number(), first);
         Bill bill = whole.kind() == Bill.Kind.DENIED ? whole : Bill.NONE; // TenantCalls charges the other kinds.
         CompletableFuture<ServerResponse> future = steps.afterRateLimit(
-                bill,
-                client,
-                bytes,
-                () -> steps.afterCheck(steps.ordinary(client, bytes), timeoutMs, root -> null, tried));
+                bill, client, bytes, () -> steps.afterCheck(steps.ordinary(client, bytes), timeoutMs, gated, tried));
         steps.giveUpAfter(timeoutMs, future, () -> OUTCOME_UNKNOWN);
         return future;
     }

@@ -11,6 +11,7 @@ import io.grove.server.request.Reply;
 import io.grove.tree.Caller;
 import io.grove.tree.Identity;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -19,14 +20,17 @@ final class AccessReader {
     private AccessReader() {}
 
     static Reply policy(Reading reading) {
-        Reply.Rejection rejection = reading.rejectionOfObserver();
         AccessTable table = reading.state().access();
-        if (rejection == null) {
+        Access access = reading.access();
+        if (access.maySeeSetup(reading.kept().now().tree())
+                && access.maySeeSetup(reading.state().tree())) {
             return new Reply.Policy(
-                    table, reading.access().isAdministrator(reading.state().tree()));
+                    table, access.isAdministrator(reading.state().tree()));
         }
-        List<Tenant> owned = reading.access().ownedTenants();
-        return owned.isEmpty() ? rejection : new Reply.Policy(table.of(owned), true);
+        List<Tenant> owned = access.ownedTenants();
+        return owned.isEmpty()
+                ? Objects.requireNonNull(reading.rejectionOfObserver())
+                : new Reply.Policy(table.of(owned), true);
     }
 
     static Reply check(Reading reading, Query.CheckPermission query) {

@@ -28,6 +28,7 @@ public final class Authenticator {
 
     private final DigestAuthentication digest;
     private final TokenVerifier tokens;
+    private final OperatorSecret.Hashes operators;
     private final Map<String, AuthenticationProvider> providersByScheme;
 
     /**
@@ -49,17 +50,28 @@ public final class Authenticator {
         }
         providersByScheme = Collections.unmodifiableMap(byScheme);
         tokens = TokenVerifier.NONE;
+        operators = OperatorSecret.Hashes.NONE;
     }
 
-    private Authenticator(Authenticator other, TokenVerifier tokens) {
+    private Authenticator(Authenticator other, TokenVerifier tokens, OperatorSecret.Hashes operators) {
         this.digest = other.digest;
         this.providersByScheme = other.providersByScheme;
         this.tokens = tokens;
+        this.operators = operators;
     }
 
     /** A copy that verifies tokens with this verifier. */
     public Authenticator withTokens(TokenVerifier verifier) {
-        return new Authenticator(this, verifier);
+        return new Authenticator(this, verifier, operators);
+    }
+
+    /** A copy that finds the members' operator secrets here. */
+    public Authenticator withOperators(OperatorSecret.Hashes hashes) {
+        return new Authenticator(this, tokens, hashes);
+    }
+
+    public OperatorSecret.Hashes operators() {
+        return operators;
     }
 
     public TokenVerifier tokens() {

@@ -10,7 +10,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A user's secret that a client has given in place of a password.
+ * A user's or an operator's secret that a client has given in place of a password.
  *
  * @param user the name; empty if it is not a valid user name
  * @param hash the hash of the secret, as in {@link Secret}
@@ -27,9 +27,15 @@ public record ShownSecret(String user, String hash) {
         }
         int colon = text.indexOf(':');
         String user = text.substring(0, Math.max(0, colon));
+        boolean isValid = Identity.isName(user.replaceFirst("^" + OperatorSecret.USER_PREFIX, ""));
         return new ShownSecret(
-                Identity.isName(user) && !user.contains(Secret.PREFIX) ? user : "",
+                isValid && !user.contains(Secret.PREFIX) ? user : "",
                 Sha256.hex(text.substring(colon + 1).strip()));
+    }
+
+    /** The member whose {@link OperatorSecret} this claims to be; null for a user's secret. */
+    public @Nullable String member() {
+        return user.startsWith(OperatorSecret.USER_PREFIX) ? user.substring(OperatorSecret.USER_PREFIX.length()) : null;
     }
 
     /** The identities that the secret proves under a policy; null if it proves none. */

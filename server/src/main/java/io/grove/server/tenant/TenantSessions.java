@@ -120,7 +120,7 @@ public final class TenantSessions {
         if (bill.kind() == Bill.Kind.FREE
                 || bill.kind() == Bill.Kind.DENIED
                 || !tenantOf(id).isEmpty()
-                || current.accessOf(caller).isAdministrator(current.tree())) {
+                || current.accessOf(caller).hasAdminPermission(current.tree())) {
             return null;
         }
         // A waiting ZooKeeper client's request is retried often, so check first without the lock.

@@ -338,7 +338,7 @@ class PolicyLifecycleTest {
             member.stopMember("m1");
             member.startMember("m1");
             member.awaitReady();
-            stranger.change("{'addUser':'eve'}");
+            assertThat(stranger.ok("GetAccess", "{}")).doesNotContain("PATH_MODE_CLOSED");
         }
     }
 
@@ -357,7 +357,7 @@ class PolicyLifecycleTest {
             member.startMember("m1", "--bootstrap.closed.path=/");
             member.awaitReady();
 
-            new Visitor(member, "").change("{'addUser':'ann'}");
+            new Visitor(member, "").create("/app");
         }
     }
 

@@ -8,17 +8,38 @@ import io.grove.api.v1.SessionCredential;
 import io.grove.api.v1.SessionDescription;
 import io.grove.api.v1.SessionServiceGrpc;
 import io.grpc.Channel;
+import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
+import io.grpc.stub.MetadataUtils;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.function.Supplier;
 
 /** Manages other clients' sessions, in the same way for the clients of every endpoint. */
 final class Administrator {
     private final SessionServiceGrpc.SessionServiceBlockingStub sessions;
+    private final SessionServiceGrpc.SessionServiceBlockingStub withoutCredential;
 
+    /** Calls as the superuser. */
     Administrator(Channel channel) {
-        sessions = SessionServiceGrpc.newBlockingStub(channel);
+        Metadata superuser = new Metadata();
+        superuser.put(
+                Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER),
+                "Basic " + Base64.getEncoder().encodeToString("root:secret".getBytes(StandardCharsets.UTF_8)));
+        withoutCredential = SessionServiceGrpc.newBlockingStub(channel);
+        sessions = withoutCredential.withInterceptors(MetadataUtils.newAttachHeadersInterceptor(superuser));
+    }
+
+    private Administrator(SessionServiceGrpc.SessionServiceBlockingStub stub) {
+        withoutCredential = stub;
+        sessions = stub;
+    }
+
+    /** Makes the same calls without a credential. */
+    Administrator anonymous() {
+        return new Administrator(withoutCredential);
     }
 
     /** One page; throws {@link Rejected}. */

@@ -123,8 +123,8 @@ interface SessionTck extends Rules {
         root.ask(Asks.setAcl("/zookeeper", Asks.acl(Asks.entry("world", "anyone", Permission.PERMISSION_READ))));
         try {
             long victim = another().session().getSessionId();
-            assertThat(rejectionOf(() -> administrator().list(0))).isEqualTo(ErrorReason.ERROR_REASON_NO_AUTH);
-            assertThat(rejectionOf(() -> administrator().kill(victim))).isEqualTo(ErrorReason.ERROR_REASON_NO_AUTH);
+            assertThat(rejectionOf(() -> administrator().anonymous().list(0))).isEqualTo(ErrorReason.ERROR_REASON_NO_AUTH);
+            assertThat(rejectionOf(() -> administrator().anonymous().kill(victim))).isEqualTo(ErrorReason.ERROR_REASON_NO_AUTH);
             assertRejected(
                     ErrorReason.ERROR_REASON_NO_AUTH,
                     Request.newBuilder()
@@ -139,8 +139,10 @@ interface SessionTck extends Rules {
     default void ephemeralsOfOthersAreListedForAdministrators() {
         Endpoint other = another();
         other.ask(Asks.znode(at("e"), CreateMode.CREATE_MODE_EPHEMERAL, ""));
+        Endpoint root = another();
+        root.login("root", "secret");
 
-        assertThat(endpoint()
+        assertThat(root
                         .ask(Request.newBuilder()
                                 .setListEphemerals(ListEphemeralsRequest.newBuilder()
                                         .setSessionId(other.session().getSessionId())))

@@ -157,7 +157,7 @@ class EnsembleDutiesTest {
                 .extracting(listed -> listed.session().id())
                 .containsExactly(session, other);
 
-        write(new Command.SetAcl(
+        write(Caller.ANONYMOUS.with(new Identity(Identity.SUPER, "root")), new Command.SetAcl(
                 SystemPaths.ZOOKEEPER, new Acl(List.of(new AclEntry(ADMIN, Permission.ALL))), OptionalLong.empty()));
         assertThat(reason(list(Caller.ANONYMOUS))).isEqualTo(RejectionReason.NO_AUTH);
         assertThat(reason(kill(session, Caller.ANONYMOUS))).isEqualTo(RejectionReason.NO_AUTH);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.grove.access.Administrators;
 import io.grove.api.internal.net.FreePorts;
 import io.grove.api.v1.ClusterServiceGrpc;
 import io.grove.api.v1.DeleteRequest;
@@ -39,6 +40,9 @@ import java.util.stream.IntStream;
 public final class TestEnsemble implements AutoCloseable {
     /** A timeout that is longer than anything here takes, even on a busy machine. */
     public static final Duration LONG = Duration.ofSeconds(60);
+
+    /** The setting with which tests on loopback may change the policy without credentials. */
+    public static final String ANYONE_MAY_NAME = "--first.administrator=ip:127.0.0.1";
 
     private final Path directory;
     private final List<String> extraFlags;
@@ -150,6 +154,11 @@ public final class TestEnsemble implements AutoCloseable {
         List<String> flags = new ArrayList<>(flags(id, known));
         flags.add(moreFlag);
         start(id, flags);
+    }
+
+    /** The file with a running member's operator secret. */
+    public Path operatorFile(String id) {
+        return directory(id).resolve(Administrators.OPERATOR_FILE);
     }
 
     /** A member's peer address, on loopback. */

@@ -56,9 +56,6 @@ public final class AccessCommand {
                             + (isReport
                                     ? " is not closed; 'grove audit --refused' lists the clients without a grant"
                                     : " is closed"));
-            if (isReport) {
-                warnIfUnprotected(admin, output());
-            }
             return 0;
         }
     }
@@ -76,7 +73,6 @@ public final class AccessCommand {
                     List.of(new AccessEdit.SetMode(path, PathMode.OPEN)),
                     fields(path, PathMode.OPEN),
                     path + " is no longer a closed path");
-            warnIfUnprotected(admin, output());
             return 0;
         }
     }

@@ -60,9 +60,6 @@ final class PolicyChanges {
                 && !wanted.sections().contains(PolicyFile.TENANTS)) {
             output.remark("the tenants stay, with their roots and owners: the file has no section 'tenants'");
         }
-        if (!isDryRun && !steps.isEmpty() && !isOwnerView) {
-            PolicyCommand.warnIfUnprotected(admin, output);
-        }
     }
 
     /**

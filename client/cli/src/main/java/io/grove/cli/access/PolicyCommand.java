@@ -1,15 +1,12 @@
 package io.grove.cli.access;
 
 import io.grove.cli.JsonLine;
-import io.grove.cli.Output;
 import io.grove.cli.TokenIdentities;
 import io.grove.cli.admin.SessionsCommand;
 import io.grove.client.AccessEdit;
 import io.grove.client.AccessPolicy;
 import io.grove.client.GroveAdmin;
 import io.grove.client.GroveException;
-import io.grove.client.Identity;
-import io.grove.client.Permission;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -39,23 +36,6 @@ abstract class PolicyCommand extends SessionsCommand.AdminCommand {
                     throw e;
                 }
             }
-        }
-    }
-
-    /**
-     * Warns if anyone can change the policy, for example after opening the closed path that protected
-     * {@code /zookeeper}.
-     */
-    static void warnIfUnprotected(GroveAdmin admin, Output output) {
-        try {
-            if (await(admin.checkPermission(Permission.ADMIN, "/zookeeper", List.of(Identity.ANYONE)))
-                    .isAllowed()) {
-                output.remark("every client is an administrator, and can change the policy and users' secrets; restrict"
-                        + " this with 'grove acl set /zookeeper'");
-            }
-        } catch (GroveException e) {
-            // Only a remark: the policy change has been applied, so the exit code must report success.
-            output.remark("could not check who is an administrator now: " + e.getMessage());
         }
     }
 

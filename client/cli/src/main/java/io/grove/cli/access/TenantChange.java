@@ -181,9 +181,6 @@ abstract class TenantChange extends NewSecrets {
                 warnOfUncheckedAcls(e);
             }
             printUse(admin, true);
-            if (isReport) {
-                warnIfUnprotected(admin, output());
-            }
             return 0;
         }
 

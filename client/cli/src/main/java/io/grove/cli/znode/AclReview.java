@@ -61,7 +61,8 @@ record AclReview(Caller caller, Acl acl) {
      */
     private static List<String> unknown(List<Identity> users, GroveAdmin admin) {
         AccessPolicy policy = await(admin.policy());
-        String why = await(admin.checkDuty(Duty.OBSERVE, List.of())).isAllowed()
+        String why = policy.tenants().isEmpty()
+                        || await(admin.checkDuty(Duty.OBSERVE, List.of())).isAllowed()
                 ? " does not exist"
                 : " is not a member of any role of your tenants, and may not exist";
         return users.stream()

@@ -42,8 +42,8 @@ final class AclSetCommand extends ClientCommand {
 
     @Option(
             names = "--force",
-            description = "Replaces the ACL even if it denies you access. For administrators, and only where"
-                    + " administration is restricted. The audit log records it as reset_acl.")
+            description = "Replaces the ACL even if it denies you access. It needs an administrator or"
+                    + " a member's operator.auth. The audit log records it as reset_acl.")
     private boolean isForced;
 
     @Override

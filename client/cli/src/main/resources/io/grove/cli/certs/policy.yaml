@@ -1,5 +1,4 @@
 # Written by 'grove certs'. Apply it with: grove apply -f policy.yaml
-# Until then, every authenticated client is an administrator.
 access:
   # Every request needs a grant from one of the caller's roles.
   closed: [/]

@@ -11,6 +11,7 @@ import io.grove.move.v1.BackupTenantRequest;
 import io.grove.move.v1.BackupTenantResponse;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.grpc.mapping.Headers;
+import io.grove.server.history.replay.HistorySensitivity;
 import io.grove.server.request.Operation;
 import io.grove.snapshot.SnapshotWriter;
 import io.grove.tree.Caller;
@@ -34,11 +35,18 @@ final class BackupCalls {
     private final EndpointServices services;
     private final Headers headers;
     private final LongCalls calls;
+    private final ReadableBackups readable;
 
     /** The executor sends the rejections; the writer writes backups, which takes long. */
-    BackupCalls(EndpointServices services, Headers headers, Executor executor, Executor writer) {
+    BackupCalls(
+            EndpointServices services,
+            Headers headers,
+            HistorySensitivity sensitivity,
+            Executor executor,
+            Executor writer) {
         this.services = services;
         this.headers = headers;
+        this.readable = new ReadableBackups(sensitivity);
         this.calls = new LongCalls(services, executor, writer, 1, "this member is already making a backup");
     }
 
@@ -49,26 +57,29 @@ final class BackupCalls {
     void run(BackupTenantRequest request, StreamObserver<BackupTenantResponse> observer) {
         calls.run(Operation.BACKUP, Duty.BACKUP, false, observer, (caller, response) -> {
             BackupTenantResponse.Builder first = BackupTenantResponse.newBuilder();
+            MachineState present = services.core().state();
             TenantCopy copy;
             try {
                 Tenant.checkName(request.getTenant());
-                copy = TenantCopy.of(services.core().state(), request.getTenant(), first::addOmissions);
+                copy = TenantCopy.of(present, request.getTenant(), first::addOmissions);
             } catch (IllegalArgumentException e) {
                 response.put(first.setRefusal(String.valueOf(e.getMessage())).build());
                 return;
             }
+            MachineState state = readable.forCaller(caller, present, copy.state());
             services.audit().done(caller, SessionId.NONE, Operation.BACKUP);
             response.put(first.build());
             SnapshotWriter.write(
-                    copy.state(),
+                    state,
                     response.bytes(data ->
                             BackupTenantResponse.newBuilder().setData(data).build()));
         });
     }
 
     private void write(Caller caller, FlowControlledStream<BackupResponse> response) throws IOException {
+        MachineState present = services.core().state();
+        MachineState state = readable.forCaller(caller, present, present);
         services.audit().done(caller, SessionId.NONE, Operation.BACKUP);
-        MachineState state = services.core().state();
         CRC32C checksum = new CRC32C();
         AtomicLong bytes = new AtomicLong();
         try {

@@ -1,5 +1,6 @@
 package io.grove.server.endpoint.grpc;
 
+import io.grove.access.Administrators;
 import io.grove.access.Duty;
 import io.grove.api.v1.AddMemberRequest;
 import io.grove.api.v1.AddMemberResponse;
@@ -43,7 +44,6 @@ import io.grove.server.members.ChangeOrder;
 import io.grove.server.members.MemberChange;
 import io.grove.server.metrics.Load;
 import io.grove.server.read.ContactMonitor;
-import io.grove.server.read.Viewer;
 import io.grove.server.read.Visibility;
 import io.grove.server.request.Operation;
 import io.grove.server.request.RejectionReason;
@@ -70,12 +70,19 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
     private final BackupCalls backups;
     private final UnaryResponses calls;
     private final AuditSearches searches;
+    private final ReadableRecords records;
     private final Zones zones;
 
     ClusterGrpcService(
-            EndpointServices services, Headers headers, String version, BackupCalls backups, UnaryResponses calls) {
+            EndpointServices services,
+            Headers headers,
+            String version,
+            BackupCalls backups,
+            ReadableRecords records,
+            UnaryResponses calls) {
         this.calls = calls;
         this.backups = backups;
+        this.records = records;
         this.services = services;
         this.memberCalls = new MemberCallResponses(services.meters(), services.ticker());
         this.headers = headers;
@@ -243,13 +250,20 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                 () -> {
                     MachineState state = services.core().state();
                     AuditQuery query = AuditMapping.query(request, state);
-                    Visibility visibility = visibility(state, Operation.LIST_AUDIT_RECORDS, "reading the audit log");
+                    Caller caller = Callers.current();
+                    Visibility visibility = records.searchable(caller);
+                    if (visibility.tenants().isEmpty() && state.hasAdministrators()) {
+                        require(caller, Duty.OBSERVE, Operation.LIST_AUDIT_RECORDS, "reading the audit log");
+                    }
                     if (!visibility.isWhole()) {
                         request.getTenantsList().forEach(tenant -> requireNone(visibility.rejectionOf(tenant, state)));
                     }
-                    return searches.find(Callers.owner(), visibility.isWhole() ? query : query.in(visibility));
+                    return searches.find(Callers.owner(), visibility.isWhole() ? query : query.in(visibility))
+                            .thenApply(this::message)
+                            .thenCompose(page ->
+                                    records.check(caller, visibility, request.getPath(), page.getRecordsList(), page));
                 },
-                this::message);
+                Function.identity());
     }
 
     private ListAuditRecordsResponse message(AuditPage page) {
@@ -295,12 +309,14 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
     }
 
     private void require(Caller caller, Duty duty, Operation operation, String what) {
-        services.core().grantReports().checkDuty(services.core().state(), caller, SessionId.NONE, duty, operation);
-        Viewer viewer = new Viewer(SessionId.NONE, caller);
-        if (!viewer.has(duty, services.core().state())) {
-            requireNone(Rejection.of(
-                    RejectionReason.NO_AUTH,
-                    what + " needs ADMIN on " + SystemPaths.ZOOKEEPER + ", or a role with the duty " + duty));
+        MachineState state = services.core().state();
+        services.core().grantReports().checkDuty(state, caller, SessionId.NONE, duty, operation);
+        if (!state.accessOf(caller).has(duty, state.tree())) {
+            String why = state.hasAdministrators()
+                    ? what + " needs ADMIN on " + SystemPaths.ZOOKEEPER + ", or a role with the duty " + duty
+                    : Administrators.operatorNeeded("ACLs protect some znodes, so " + what)
+                            .text();
+            requireNone(Rejection.of(RejectionReason.NO_AUTH, why));
         }
     }
 

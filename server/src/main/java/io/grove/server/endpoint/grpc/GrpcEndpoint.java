@@ -13,6 +13,7 @@ import io.grove.server.endpoint.LargeRequests;
 import io.grove.server.endpoint.NetworkBuffers;
 import io.grove.server.endpoint.grpc.json.JsonCalls;
 import io.grove.server.endpoint.grpc.mapping.Headers;
+import io.grove.server.history.replay.HistorySensitivity;
 import io.grove.server.http.PageGuard;
 import io.grove.server.pipeline.Proof;
 import io.grove.server.request.Request;
@@ -67,6 +68,7 @@ public final class GrpcEndpoint implements AutoCloseable {
     private final Workers historyWriters = new Workers("grove-history-read", HistoryGrpcService.CALLS_MAX);
     private final Workers historyReplays = Workers.inBackground("grove-history-replay", 1);
     private final ClusterGrpcService cluster;
+    private final ReadableRecords records;
 
     private final JsonCalls consoleCalls;
     private final Server server;
@@ -87,8 +89,11 @@ public final class GrpcEndpoint implements AutoCloseable {
                 services.meters(), services.ticker(), executor, config.get(Settings.REQUEST_TIMEOUT));
         WaitingCalls waits = new WaitingCalls(services, executor);
 
-        BackupCalls backups = new BackupCalls(services, headers, executor, backupWriter);
-        cluster = new ClusterGrpcService(services, headers, version, backups, calls);
+        HistorySensitivity sensitivity = new HistorySensitivity(services.history(), historyReplays);
+        services.core().observe(sensitivity);
+        records = new ReadableRecords(config.ensemble().self().value(), services.core()::state, sensitivity);
+        BackupCalls backups = new BackupCalls(services, headers, sensitivity, executor, backupWriter);
+        cluster = new ClusterGrpcService(services, headers, version, backups, records, calls);
         ClientLimits limits = new ClientLimits(config, services.meters());
         limits.report(services.core().pipeline().reserves());
         List<ServerServiceDefinition> own = List.of(
@@ -128,7 +133,8 @@ public final class GrpcEndpoint implements AutoCloseable {
                 .addTransportFilter(limits)
                 .addService(LateParsing.of(health.getHealthService()))
                 .addService(LateParsing.of(new MoveGrpcService(services, calls, backups)))
-                .addService(LateParsing.of(new HistoryGrpcService(services, executor, historyWriters, historyReplays)))
+                .addService(LateParsing.of(
+                        new HistoryGrpcService(services, sensitivity, executor, historyWriters, historyReplays)))
                 .build();
         this.serviceNames = publicNames(server);
         reflection.describe(server);
@@ -248,6 +254,11 @@ public final class GrpcEndpoint implements AutoCloseable {
     /** This member's status, including the configuration details that only callers with the duty OBSERVE may see. */
     public GetStatusResponse status() {
         return cluster.status();
+    }
+
+    /** Decides which audit records a caller may read. */
+    public ReadableRecords readableRecords() {
+        return records;
     }
 
     /** A page of audit records, for a caller who may read them. */

@@ -1,7 +1,9 @@
 package io.grove.server.endpoint.grpc;
 
+import io.grove.access.Administrators;
 import io.grove.access.Duty;
 import io.grove.history.HistoryException;
+import io.grove.history.HistorySink;
 import io.grove.history.HistoryWriter;
 import io.grove.history.KeptHistory;
 import io.grove.history.Moment;
@@ -11,15 +13,22 @@ import io.grove.history.v1.PurgeHistoryRequest;
 import io.grove.history.v1.PurgeHistoryResponse;
 import io.grove.history.v1.ReadHistoryRequest;
 import io.grove.history.v1.ReadHistoryResponse;
+import io.grove.machine.MachineState;
 import io.grove.server.endpoint.EndpointServices;
+import io.grove.server.endpoint.grpc.mapping.RejectedException;
+import io.grove.server.history.replay.HistorySensitivity;
+import io.grove.server.history.replay.Sensitivity;
 import io.grove.server.request.Operation;
+import io.grove.server.request.Reply.Rejection;
 import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
+import io.grove.tree.SystemPaths;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
@@ -38,13 +47,20 @@ final class HistoryGrpcService extends HistoryServiceGrpc.HistoryServiceImplBase
 
     private final EndpointServices services;
     private final LongCalls calls;
-    private final TenantHistoryCalls tenants;
+    private final SubtreeHistoryCalls subtrees;
+    private final HistorySensitivity sensitivity;
 
     /** When each recent caller got its last audit record. Guarded by this object. */
     private final Map<Caller, Long> audited = new HashMap<>();
 
-    HistoryGrpcService(EndpointServices services, Executor executor, Executor threads, Executor replays) {
-        this.tenants = new TenantHistoryCalls(services, replays);
+    HistoryGrpcService(
+            EndpointServices services,
+            HistorySensitivity sensitivity,
+            Executor executor,
+            Executor threads,
+            Executor replays) {
+        this.subtrees = new SubtreeHistoryCalls(services, replays);
+        this.sensitivity = sensitivity;
         this.services = services;
         this.calls = new LongCalls(
                 services, executor, threads, CALLS_MAX, "this member is busy sending its history to other clients");
@@ -57,19 +73,47 @@ final class HistoryGrpcService extends HistoryServiceGrpc.HistoryServiceImplBase
                 Duty.BACKUP,
                 request.getStale(),
                 observer,
-                (caller, response) -> {
-                    if (isNewRead(caller, request)) {
-                        services.audit().done(caller, SessionId.NONE, Operation.READ_HISTORY);
-                    }
-                    response.put(
-                            ReadHistoryResponse.newBuilder().setOrigin(origin()).build());
-                    write(
-                            request,
-                            new HistoryWriter(response.bytes(data -> ReadHistoryResponse.newBuilder()
-                                    .setData(data)
-                                    .build())));
-                },
-                (caller, response) -> tenants.begin(request, caller, origin(), response));
+                (caller, response) -> read(request, caller, response),
+                (caller, response) -> subtrees.begin(request, caller, origin(), response));
+    }
+
+    /** The files have all data, so a caller who is not named for the duty gets them only while they are public. */
+    private void read(ReadHistoryRequest request, Caller caller, FlowControlledStream<ReadHistoryResponse> response)
+            throws IOException {
+        MachineState state = services.core().state();
+        boolean isNamed = state.accessOf(caller).isNamedFor(Duty.BACKUP, state.tree());
+        if (!isNamed && sensitivity.ofAll().join() != Sensitivity.PUBLIC) {
+            readSubtrees(request, caller, response);
+            return;
+        }
+        if (isNewRead(caller, request)) {
+            services.audit().done(caller, SessionId.NONE, Operation.READ_HISTORY);
+        }
+        response.put(ReadHistoryResponse.newBuilder().setOrigin(origin()).build());
+        HistoryWriter writer = new HistoryWriter(response.bytes(
+                data -> ReadHistoryResponse.newBuilder().setData(data).build()));
+        Runnable stop = () -> {
+            throw notPublic();
+        };
+        write(request, writer, isNamed ? writer : sensitivity.whilePublic(writer, stop));
+    }
+
+    private void readSubtrees(
+            ReadHistoryRequest request, Caller caller, FlowControlledStream<ReadHistoryResponse> response) {
+        try {
+            subtrees.begin(request, caller, origin(), response)
+                    .orElseThrow(HistoryGrpcService::notPublic)
+                    .join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RejectedException rejected ? rejected : e;
+        } finally {
+            response.end();
+        }
+    }
+
+    private static RejectedException notPublic() {
+        String action = "the history contains protected znodes or hashes of passwords, so reading all of it";
+        return new RejectedException(Rejection.of(Administrators.operatorNeeded(action), SystemPaths.ZOOKEEPER));
     }
 
     private Origin.Builder origin() {
@@ -92,13 +136,13 @@ final class HistoryGrpcService extends HistoryServiceGrpc.HistoryServiceImplBase
         return true;
     }
 
-    private void write(ReadHistoryRequest request, HistoryWriter writer) throws IOException {
+    private void write(ReadHistoryRequest request, HistoryWriter writer, HistorySink sink) throws IOException {
         KeptHistory history = services.history().get();
         try {
             if (request.hasAfterIndex()) {
-                history.readAfter(Math.max(-1, request.getAfterIndex()), writer);
+                history.readAfter(Math.max(-1, request.getAfterIndex()), sink);
             } else {
-                history.read(new Moment(request.getZxid(), request.getTimeMs()), writer);
+                history.read(new Moment(request.getZxid(), request.getTimeMs()), sink);
             }
             writer.end();
         } catch (HistoryException gap) {

@@ -1,5 +1,6 @@
 package io.grove.server.endpoint.grpc;
 
+import io.grove.access.Access;
 import io.grove.access.Duty;
 import io.grove.server.config.Settings;
 import io.grove.server.endpoint.EndpointServices;
@@ -47,7 +48,7 @@ final class LongCalls {
     private final Semaphore slots;
     private final String busy;
 
-    /** What a call does after its caller was admitted. */
+    /** What a call does after its caller was admitted. It may still throw a {@link RejectedException}. */
     interface Work<T> {
         void run(Caller caller, FlowControlledStream<T> response) throws IOException;
     }
@@ -73,7 +74,11 @@ final class LongCalls {
         this.busy = busy;
     }
 
-    /** Runs a call. Unless a stale state is acceptable, the member has all acknowledged writes when the work begins. */
+    /**
+     * Runs a call. Unless a stale state is acceptable, the member has all acknowledged writes when the work begins.
+     * While no administrator is named, every caller is admitted to a call that needs the duty BACKUP, so such work must
+     * apply the caller's own permissions unless the caller {@linkplain Access#isNamedFor is named for} that duty.
+     */
     <T> void run(Operation operation, Duty duty, boolean isStale, StreamObserver<T> observer, Work<T> work) {
         run(operation, duty, isStale, observer, work, (caller, response) -> Optional.empty());
     }
@@ -92,7 +97,8 @@ final class LongCalls {
             if (response.reply() instanceof Rejection rejection) {
                 call.reject(rejection);
             } else if (response.reply() instanceof Reply.Decided decided
-                    && !decided.decision().isAllowed()) {
+                    && !decided.decision().isAllowed()
+                    && (duty != Duty.BACKUP || services.core().state().hasAdministrators())) {
                 fallback.begin(caller, call.response)
                         .ifPresentOrElse(
                                 call::endWith,
@@ -144,6 +150,8 @@ final class LongCalls {
                 rejection = observer.isCancelled() && operation == Operation.READ_HISTORY
                         ? null
                         : Rejection.overloaded(Overload.BACKUPS, "the response was not read in time", RETRY_AFTER_MS);
+            } catch (RejectedException e) {
+                rejection = e.rejection();
             } catch (IOException e) {
                 LOG.warn("event=call_failed operation={} reason=\"{}\"", operation.label(), e.toString());
                 rejection = Rejection.of(

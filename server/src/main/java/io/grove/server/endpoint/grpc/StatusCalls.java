@@ -1,6 +1,5 @@
 package io.grove.server.endpoint.grpc;
 
-import io.grove.access.Duty;
 import io.grove.api.v1.CheckDepth;
 import io.grove.api.v1.GetStatusRequest;
 import io.grove.api.v1.GetStatusResponse;
@@ -65,7 +64,7 @@ final class StatusCalls {
     private boolean mayObserve(Caller caller) {
         MachineState state = services.core().state();
         return services.core().credentials().rejectionOfUnauthenticated(caller) == null
-                && state.accessOf(caller).has(Duty.OBSERVE, state.tree());
+                && state.accessOf(caller).maySeeSetup(state.tree());
     }
 
     private GetStatusResponse.Builder status(GetStatusRequest request, boolean mayObserve) {

@@ -1,6 +1,5 @@
 package io.grove.server.history.replay;
 
-import io.grove.access.Tenant;
 import io.grove.codec.SnapshotCodec;
 import io.grove.codec.SnapshotItem;
 import io.grove.command.Change;
@@ -28,7 +27,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a replay's changes to some subtrees of one tenant, and to their ancestors within it; nothing else of the state
+ * Writes a replay's changes to the queried subtrees and their ancestors; nothing else of the state
  * reaches the stream. Each record begins with a letter; the first five kinds build up the next state:
  *
  * <ul>
@@ -41,55 +40,53 @@ import org.jspecify.annotations.Nullable;
  */
 final class SubtreeWriter {
     private final DataOutputStream out;
-    private final Tenant tenant;
-    private final List<ZnodePath> tops;
+    private final SubtreeReplay.Query query;
     private final Guard guard;
 
     /** Decides whether the reader may have a znode. */
     interface Guard {
-        /** Throws if the stream's reader may not read this znode. */
-        void require(ZnodePath path, Znode znode);
+        /** Throws if the stream's reader may not read this znode of this state. */
+        void require(MachineState state, ZnodePath path, Znode znode) throws IOException;
     }
 
-    SubtreeWriter(OutputStream out, Tenant tenant, List<ZnodePath> tops, Guard guard) {
+    SubtreeWriter(OutputStream out, SubtreeReplay.Query query, Guard guard) {
         this.out = new DataOutputStream(out);
-        this.tenant = tenant;
-        this.tops = tops;
+        this.query = query;
         this.guard = guard;
     }
 
     /** Writes the complete subtrees: for the first state, or after writes without events. */
     void whole(MachineState state, boolean isFirst) throws IOException {
         out.write('X');
-        for (ZnodePath top : tops) {
+        for (ZnodePath top : query.tops()) {
             List<ZnodePath> ancestors = new ArrayList<>();
-            for (ZnodePath path = top.parent(); path.isWithin(tenant.root()); path = path.parent()) {
-                ancestors.add(0, path);
+            for (ZnodePath path = top; !path.equals(query.root()); path = path.parent()) {
+                ancestors.addFirst(path.parent());
             }
             for (ZnodePath path : ancestors) {
-                put(path, state.tree().find(path));
+                put(state, path, state.tree().find(path));
             }
             for (TreeWalk walk = state.tree().walk(top); walk.advance(); ) {
-                put(walk.path(), walk.znode());
+                put(state, walk.path(), walk.znode());
             }
         }
         quotas(state);
         state(isFirst ? 'B' : 'U', state.zxid(), state.timeMs());
     }
 
-    /** The events of a command within the tenant. An ACL change counts as an event. */
+    /** The events of a command at and below the highest znode that is sent. An ACL change counts as an event. */
     List<Change> events(Applied applied) {
         ZnodePath withoutEvent = applied.changedWithoutEvent();
         List<Change> events =
                 withoutEvent != null ? List.of(new Change.DataChanged(withoutEvent, Acl.OPEN)) : applied.changes();
         return events.stream()
-                .filter(event -> event.path().isWithin(tenant.root()))
+                .filter(event -> event.path().isWithin(query.root()))
                 .toList();
     }
 
     /** Whether a command has set one of the quotas that are sent. */
     boolean setsQuota(Applied applied) {
-        return applied.envelope().command() instanceof Command.SetQuota set && isSent(set.path());
+        return applied.envelope().command() instanceof Command.SetQuota set && query.includes(set.path());
     }
 
     /** Writes a command with these events, unless it affects none of the znodes and quotas that are sent. */
@@ -102,12 +99,12 @@ final class SubtreeWriter {
                 touched.add(event.path().parent());
             }
         }
-        touched.removeIf(path -> !isSent(path));
+        touched.removeIf(path -> !query.includes(path));
         if (touched.isEmpty() && !setsQuota(applied)) {
             return;
         }
         for (ZnodePath path : touched) {
-            put(path, next.tree().find(path));
+            put(next, path, next.tree().find(path));
         }
         for (Change event : events) {
             if (touched.contains(event.path())) {
@@ -131,16 +128,12 @@ final class SubtreeWriter {
         };
     }
 
-    private boolean isSent(ZnodePath path) {
-        return path.isWithin(tenant.root()) && tops.stream().anyMatch(top -> path.isWithin(top) || top.isWithin(path));
-    }
-
-    private void put(ZnodePath path, @Nullable Znode znode) throws IOException {
+    private void put(MachineState state, ZnodePath path, @Nullable Znode znode) throws IOException {
         if (znode == null) {
             out.write('R');
             text(path.value());
         } else {
-            guard.require(path, znode);
+            guard.require(state, path, znode);
             out.write('P');
             block(SnapshotCodec.encode(new SnapshotItem.OfZnode(
                     0, path.value(), znode.stat(), znode.createCount(), znode.acl(), znode.data())));
@@ -149,7 +142,7 @@ final class SubtreeWriter {
 
     private void quotas(MachineState state) throws IOException {
         List<ZnodePath> paths =
-                state.quotas().paths().stream().filter(this::isSent).toList();
+                state.quotas().paths().stream().filter(query::includes).toList();
         out.write('Q');
         out.writeInt(paths.size());
         for (ZnodePath path : paths) {

@@ -249,7 +249,10 @@ class EveryErrorTest {
                 .setPath(path)
                 .setAcl(Acl.newBuilder().addEntries(read))
                 .build());
-        return rejection(() -> set(path, 0, ""));
+        ErrorReason reason = rejection(() -> set(path, 0, ""));
+        // While an ACL restricts anything, the other cases could not change the members.
+        var _ = tree().delete(DeleteRequest.newBuilder().setPath(path).build());
+        return reason;
     }
 
     private static Request.Builder operationOfANewerProtocol() {

@@ -17,6 +17,7 @@ import io.grove.server.digest.DigestMarks;
 import io.grove.server.endpoint.AuditedRequests;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.grpc.mapping.Headers;
+import io.grove.server.history.replay.HistorySensitivity;
 import io.grove.server.members.MemberAdministration;
 import io.grove.server.metrics.ServerMeters;
 import io.grove.server.pipeline.MemberCore;
@@ -114,6 +115,7 @@ final class SimEndpoint {
                 member.time(),
                 member.time(),
                 member.time());
+        HistorySensitivity sensitivity = new HistorySensitivity(services.history(), member.time());
         Stream<BindableService> all = Stream.of(
                 new TreeGrpcService(new CallRequests(services), calls, headers, scans),
                 new SessionGrpcService(services, calls, headers, member.time(), member::time),
@@ -123,7 +125,8 @@ final class SimEndpoint {
                         services,
                         headers,
                         "0",
-                        new BackupCalls(services, headers, member.time(), member.time()),
+                        new BackupCalls(services, headers, sensitivity, member.time(), member.time()),
+                        new ReadableRecords("m1", services.core()::state, sensitivity),
                         calls));
         methods = all.flatMap(service -> service.bindService().getMethods().stream())
                 .sorted((one, other) -> name(one).compareTo(name(other)))

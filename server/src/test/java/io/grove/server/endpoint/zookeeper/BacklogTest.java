@@ -38,7 +38,7 @@ final class BacklogTest {
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
-        ensemble = TestEnsemble.start(directory, 1);
+        ensemble = TestEnsemble.start(directory, 1, TestEnsemble.ANYONE_MAY_NAME);
     }
 
     @AfterAll

@@ -7,9 +7,11 @@ import io.grove.access.Tenant;
 import io.grove.codec.FormatException;
 import io.grove.history.HistoryException;
 import io.grove.history.Mark;
+import io.grove.history.Moment;
 import io.grove.history.Replay;
 import io.grove.machine.MachineState;
 import io.grove.testing.States;
+import io.grove.tree.Caller;
 import io.grove.tree.ZnodePath;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -24,8 +26,10 @@ class SubtreeFuzzTest {
         MachineState state = States.after(MachineState.EMPTY, States.create("/a", null), States.create("/a/b", null));
         ZnodePath root = new ZnodePath("/a");
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        SubtreeWriter writer = new SubtreeWriter(
-                out, new Tenant("a", root, Tenant.Limits.NONE, false), List.of(root), (path, znode) -> {});
+        Tenant tenant = new Tenant("a", root, Tenant.Limits.NONE, false);
+        SubtreeReplay.Query query =
+                new SubtreeReplay.Query(Caller.ANONYMOUS, tenant, List.of(root), Moment.LATEST, false);
+        SubtreeWriter writer = new SubtreeWriter(out, query, (_, _, _) -> {});
         writer.whole(state, true);
         writer.whole(state, false);
         writer.mark(Mark.of(3, state));

@@ -6,9 +6,10 @@ import io.grove.history.Moment;
 import io.grove.history.v1.Origin;
 import io.grove.history.v1.ReadHistoryRequest;
 import io.grove.history.v1.ReadHistoryResponse;
+import io.grove.machine.MachineState;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.grpc.mapping.RejectedException;
-import io.grove.server.history.replay.TenantReplay;
+import io.grove.server.history.replay.SubtreeReplay;
 import io.grove.server.read.Visibility;
 import io.grove.server.request.Operation;
 import io.grove.server.request.Overload;
@@ -22,6 +23,7 @@ import io.grove.tree.ZnodePath;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -31,11 +33,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replays the history for tenant owners: one replay at a time, scheduled fairly, and without using the administrators'
+ * Replays the history for callers without the duty BACKUP: one replay at a time, scheduled fairly, and without using the administrators'
  * slots. A replay holds a second state, which must fit into {@code state.bytes.max} together with the current state.
  */
-final class TenantHistoryCalls {
-    private static final Logger LOG = LoggerFactory.getLogger(TenantHistoryCalls.class);
+final class SubtreeHistoryCalls {
+    private static final Logger LOG = LoggerFactory.getLogger(SubtreeHistoryCalls.class);
     private static final int WAITING_MAX = 16;
     private static final int PATHS_MAX = 2;
     private static final long REPLAY_SECONDS_MAX = 60;
@@ -47,14 +49,14 @@ final class TenantHistoryCalls {
     private final EndpointServices services;
     private final FairWork replays;
 
-    TenantHistoryCalls(EndpointServices services, Executor thread) {
+    SubtreeHistoryCalls(EndpointServices services, Executor thread) {
         this.services = services;
         this.replays = new FairWork(
                 thread,
                 1,
                 WAITING_MAX,
                 () -> overloaded(WAITING_MAX
-                        + " history requests of tenant owners are queued on this member, and this owner has"
+                        + " replays of the history are queued on this member, and this caller has"
                         + " its share of them"));
     }
 
@@ -63,7 +65,7 @@ final class TenantHistoryCalls {
     }
 
     /**
-     * Starts a call; returns empty unless the caller owns a tenant that contains its paths. The future fails with
+     * Starts a call; returns empty if it has no paths, or if administrators are named and the caller does not own a tenant that contains the paths. The future fails with
      * {@link RejectedException}.
      */
     Optional<CompletableFuture<?>> begin(
@@ -71,10 +73,16 @@ final class TenantHistoryCalls {
             Caller caller,
             Origin.Builder origin,
             FlowControlledStream<ReadHistoryResponse> response) {
-        Visibility visibility = Visibility.owned(services.core().state(), caller);
+        MachineState state = services.core().state();
+        Visibility visibility = Visibility.owned(state, caller);
         List<String> paths = request.getPathsList();
-        Tenant tenant = paths.isEmpty() || paths.size() > PATHS_MAX ? null : visibility.tenantAt(paths.getFirst());
-        if (tenant == null || !paths.stream().allMatch(path -> tenant.equals(visibility.tenantAt(path)))) {
+        if (paths.isEmpty() || paths.size() > PATHS_MAX) {
+            return Optional.empty();
+        }
+        Tenant ofFirst = visibility.tenantAt(paths.getFirst());
+        Tenant tenant =
+                paths.stream().allMatch(path -> Objects.equals(ofFirst, visibility.tenantAt(path))) ? ofFirst : null;
+        if (tenant == null && state.hasAdministrators()) {
             return Optional.empty();
         }
         List<ZnodePath> tops;
@@ -87,13 +95,13 @@ final class TenantHistoryCalls {
         Moment from = request.hasAfterIndex()
                 ? Moment.ofZxid(request.getAfterZxid())
                 : new Moment(request.getZxid(), request.getTimeMs());
-        TenantReplay.Query query = new TenantReplay.Query(caller, tenant, tops, from, request.getOnlyState());
+        SubtreeReplay.Query query = new SubtreeReplay.Query(caller, tenant, tops, from, request.getOnlyState());
         ReadHistoryResponse first = ReadHistoryResponse.newBuilder()
                 .setOrigin(origin.setOnlySubtrees(true))
                 .build();
         response.putImmediately(first);
         CompletableFuture<?> done =
-                replays.submit(Owner.of(caller, Owner.ANY_CONNECTION).in(tenant.name()), () -> {
+                replays.submit(Owner.of(caller, Owner.ANY_CONNECTION).in(tenant == null ? "" : tenant.name()), () -> {
                     replay(query, response);
                     return true;
                 });
@@ -112,7 +120,7 @@ final class TenantHistoryCalls {
         return ReadHistoryResponse.newBuilder().setData(bytes).build();
     }
 
-    private void replay(TenantReplay.Query query, FlowControlledStream<ReadHistoryResponse> response) {
+    private void replay(SubtreeReplay.Query query, FlowControlledStream<ReadHistoryResponse> response) {
         long start = services.ticker().nanos();
         Runnable check = () -> {
             if (response.isCancelled()
@@ -134,15 +142,14 @@ final class TenantHistoryCalls {
                 check.run();
                 return data(bytes);
             });
-            new TenantReplay(query, services.core()::state, out)
-                    .run(services.history().get(), (zxid, timeMs) -> check.run(), freeBytes);
-        } catch (TenantReplay.UnlistedException e) {
+            new SubtreeReplay(query, services.core()::state, services.history().get(), check, out).run(freeBytes);
+        } catch (SubtreeReplay.UnreadableException e) {
             throw new RejectedException(Rejection.of(RejectionReason.NO_AUTH, String.valueOf(e.getMessage())));
         } catch (HeapTooSmallException e) {
             throw new RejectedException(Rejection.of(
                     RejectionReason.TOO_LARGE,
-                    "a historical state does not fit beside the current state within state.bytes.max: ask a"
-                            + " user with the duty BACKUP"));
+                    "a historical state does not fit beside the current state within state.bytes.max: ask an"
+                            + " administrator or a user with the duty BACKUP"));
         } catch (FlowControlledStream.NotReadException e) {
             throw overloaded("the client did not read the response in time");
         } catch (IOException e) {

@@ -1,6 +1,5 @@
 package io.grove.server.history.replay;
 
-import io.grove.access.Access;
 import io.grove.access.Tenant;
 import io.grove.command.Change;
 import io.grove.history.HistoryException;
@@ -11,11 +10,7 @@ import io.grove.history.Moment;
 import io.grove.history.Replay;
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
-import io.grove.tree.Acl;
 import io.grove.tree.Caller;
-import io.grove.tree.Identity;
-import io.grove.tree.Permission;
-import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,35 +20,50 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * One replay that a member makes for the owner of a tenant. It sends the subtrees at a moment and their later changes,
- * never from before the tenant was added, and never a znode whose ACL denies the owner access.
+ * One replay that a member makes for a caller without the duty BACKUP: a tenant's owner or, while no administrator is
+ * named, any client. It sends the subtrees at a moment and their later changes, and never a znode that the caller may
+ * not read. The history begins when the tenant was added, or when a move from ZooKeeper ended.
  */
-public final class TenantReplay implements Replay.Listener {
+public final class SubtreeReplay implements Replay.Listener {
     private final Query query;
-    private final Supplier<MachineState> present;
+    private final KeptHistory history;
+    private final Runnable check;
+    private final boolean isMoved;
     private final SubtreeWriter writer;
     private MachineState first = MachineState.EMPTY;
     private boolean hasBegun;
 
-    /** Whether writes without events have changed the tenant since the last state that was sent. */
+    /** Whether writes without events have changed the subtrees since the last state that was sent. */
     private boolean isBehind;
 
     /**
-     * An owner's query.
+     * A caller's query.
      *
-     * @param tops paths within the tenant
+     * @param tenant the tenant that the caller owns and that contains the paths; null if the caller is no owner
      * @param isOnlyState whether the changes after the moment are left out
      */
-    public record Query(Caller caller, Tenant tenant, List<ZnodePath> tops, Moment from, boolean isOnlyState) {}
+    public record Query(
+            Caller caller, @Nullable Tenant tenant, List<ZnodePath> tops, Moment from, boolean isOnlyState) {
+        /** The highest znode that is sent. */
+        ZnodePath root() {
+            return tenant == null ? ZnodePath.ROOT : tenant.root();
+        }
 
-    /** The owner may not read a znode of the subtrees. */
-    public static final class UnlistedException extends RuntimeException {
-        UnlistedException(ZnodePath path) {
+        /** Whether a path is in one of the subtrees, or an ancestor of one up to the root. */
+        boolean includes(ZnodePath path) {
+            return path.isWithin(root()) && tops.stream().anyMatch(top -> path.isWithin(top) || top.isWithin(path));
+        }
+    }
+
+    /** The caller may not read a znode of the subtrees. */
+    public static final class UnreadableException extends RuntimeException {
+        UnreadableException(ZnodePath path) {
             super("the past or current ACL of " + path
                     + " does not let the caller read the znode and its ACL: request a path that excludes it,"
-                    + " or ask a user with the duty BACKUP");
+                    + " or ask an administrator or a user with the duty BACKUP");
         }
     }
 
@@ -62,24 +72,30 @@ public final class TenantReplay implements Replay.Listener {
      */
     private static final class TooEarlyException extends IOException {}
 
-    /** Writes to {@code out}, which should be buffered. */
-    public TenantReplay(Query query, Supplier<MachineState> present, OutputStream out) {
+    /**
+     * Creates a replay that writes to {@code out}, which should be buffered.
+     *
+     * @param check called often; may end the replay by throwing
+     */
+    public SubtreeReplay(
+            Query query, Supplier<MachineState> present, KeptHistory history, Runnable check, OutputStream out) {
         this.query = query;
-        this.present = present;
-        this.writer = new SubtreeWriter(out, query.tenant(), query.tops(), this::requireListed);
+        this.history = history;
+        this.check = check;
+        this.isMoved = present.get().move().isFinished();
+        this.writer = new SubtreeWriter(out, query, new ReplayGuard(query, present, history, check));
     }
 
     /**
      * Replays the history, and writes the queried subtrees to the output.
      *
-     * @param progress may end the replay by throwing
      * @param freeBytes the largest memory size that the replayed state may have now
      */
-    public void run(KeptHistory history, Replay.Progress progress, LongSupplier freeBytes) throws IOException {
-        Replay replay = new Replay(this, progress, freeBytes);
+    public void run(LongSupplier freeBytes) throws IOException {
+        Replay replay = new Replay(this, (_, _) -> check.run(), freeBytes);
         try {
             try {
-                read(history, replay);
+                read(replay);
             } catch (UncheckedIOException e) {
                 throw e.getCause();
             }
@@ -89,8 +105,9 @@ public final class TenantReplay implements Replay.Listener {
         }
     }
 
-    private void read(KeptHistory history, Replay replay) throws IOException {
-        long since = query.tenant().sinceZxid();
+    private void read(Replay replay) throws IOException {
+        Tenant tenant = query.tenant();
+        long since = tenant == null ? 0 : tenant.sinceZxid();
         try {
             history.read(query.from(), new HistorySink() {
                 @Override
@@ -124,7 +141,7 @@ public final class TenantReplay implements Replay.Listener {
     @Override
     public void applied(MachineState before, Applied applied) {
         MachineState next = applied.next();
-        if (!hasBegun && (!hasTenant(before) || query.from().includes(next.zxid(), next.timeMs()))) {
+        if (!hasBegun && (!isInScope(before) || query.from().includes(next.zxid(), next.timeMs()))) {
             first = next;
             return;
         }
@@ -142,11 +159,14 @@ public final class TenantReplay implements Replay.Listener {
         if (hasBegun) {
             return;
         }
-        if (!hasTenant(first) || !query.from().includes(first.zxid(), first.timeMs())) {
+        if (!isInScope(first) || !query.from().includes(first.zxid(), first.timeMs())) {
             Mark begin = Mark.of(-1, first);
+            Tenant tenant = query.tenant();
             throw new HistoryException(
-                    "the history of the tenant " + query.tenant().name() + " begins at " + begin
-                            + ", when it was added",
+                    tenant == null
+                            ? "the history begins at " + begin + ", when the move from ZooKeeper ended"
+                            : "the history of the tenant " + tenant.name() + " begins at " + begin
+                                    + ", when it was added",
                     begin);
         }
         writer.whole(first, true);
@@ -156,9 +176,14 @@ public final class TenantReplay implements Replay.Listener {
 
     @SuppressWarnings("ReferenceEquality") // An unchanged subtree is the same object in both states.
     private void follow(MachineState before, Applied applied) throws IOException {
-        ZnodePath root = query.tenant().root();
-        if (!hasTenant(applied.next())) {
-            throw new HistoryException("the tenant " + query.tenant().name() + " was removed meanwhile", null);
+        ZnodePath root = query.root();
+        if (!isInScope(applied.next())) {
+            Tenant tenant = query.tenant();
+            throw new HistoryException(
+                    tenant == null
+                            ? "a move from ZooKeeper has begun"
+                            : "the tenant " + tenant.name() + " was removed meanwhile",
+                    null);
         }
         if (before.tree().find(root) == applied.next().tree().find(root) && !writer.setsQuota(applied)) {
             return;
@@ -188,31 +213,15 @@ public final class TenantReplay implements Replay.Listener {
     }
 
     /**
-     * Whether the state's policy contains the queried tenant. Comparing zxids is not enough: a tenant that an earlier
-     * release moved here has the sinceZxid of its source ensemble.
+     * Whether a state belongs to the history that the caller may read. For a tenant, comparing zxids is not enough: one
+     * that an earlier release moved here has the sinceZxid of its source ensemble.
      */
-    private boolean hasTenant(MachineState state) {
-        Tenant then = state.access().tenants().get(query.tenant().name());
-        return then != null && then.sinceZxid() == query.tenant().sinceZxid();
-    }
-
-    /** As for reads of recent states, both the historical and the current ACL must allow access. */
-    private void requireListed(ZnodePath path, Znode then) {
-        MachineState state = present.get();
-        Znode now = state.tree().find(path);
-        if (!isListed(state, then.acl()) || (now != null && !isListed(state, now.acl()))) {
-            throw new UnlistedException(path);
+    private boolean isInScope(MachineState state) {
+        Tenant tenant = query.tenant();
+        if (tenant == null) {
+            return isMoved ? state.move().isFinished() : !state.move().isRunning();
         }
-    }
-
-    private boolean isListed(MachineState state, Acl acl) {
-        if (acl.isOpen()) {
-            return true;
-        }
-        Access access = state.accessOf(query.caller());
-        boolean hasHashes = acl.entries().stream()
-                .anyMatch(entry -> entry.identity().scheme().equals(Identity.DIGEST));
-        return access.isAllowedByAcl(Permission.READ, acl)
-                && (!hasHashes || access.isAllowedByAcl(Permission.ADMIN, acl));
+        Tenant then = state.access().tenants().get(tenant.name());
+        return then != null && then.sinceZxid() == tenant.sinceZxid();
     }
 }
