@@ -1586,14 +1586,11 @@ type CheckAccessRequest struct {
 	//
 	//	*CheckAccessRequest_Permission
 	//	*CheckAccessRequest_Duty
+	//	*CheckAccessRequest_Copy
 	Action isCheckAccessRequest_Action `protobuf_oneof:"action"`
-	// The path of the znode to check; used with `permission`.
+	// The path of the znode to check; used with `permission` and `copy`.
 	Path string `protobuf:"bytes,3,opt,name=path,proto3" json:"path,omitempty"`
 	// Checks a client with these identities. If empty, checks the caller.
-	// With `permission`, the single identity `grantees:PATH` asks whether a copy of `path` at PATH keeps its protection.
-	// The result is true only if everyone whom the policy gives the permission at or below PATH also has it at and below
-	// `path`. `grantees:` without a path asks whether the policy gives it to every client at `path`. These questions
-	// ignore ACLs, and need no duty.
 	Identities []*Identity `protobuf:"bytes,4,rep,name=identities,proto3" json:"identities,omitempty"`
 	// How to serve the read. `at_zxid` is not allowed.
 	Read          *ReadOptions `protobuf:"bytes,5,opt,name=read,proto3" json:"read,omitempty"`
@@ -1656,6 +1653,15 @@ func (x *CheckAccessRequest) GetDuty() Duty {
 	return Duty_DUTY_UNSPECIFIED
 }
 
+func (x *CheckAccessRequest) GetCopy() *CopyCheck {
+	if x != nil {
+		if x, ok := x.Action.(*CheckAccessRequest_Copy); ok {
+			return x.Copy
+		}
+	}
+	return nil
+}
+
 func (x *CheckAccessRequest) GetPath() string {
 	if x != nil {
 		return x.Path
@@ -1691,9 +1697,72 @@ type CheckAccessRequest_Duty struct {
 	Duty Duty `protobuf:"varint,2,opt,name=duty,proto3,enum=grove.v1.Duty,oneof"`
 }
 
+type CheckAccessRequest_Copy struct {
+	// To copy the subtree at `path` without giving other clients a permission. It takes no `identities`.
+	Copy *CopyCheck `protobuf:"bytes,6,opt,name=copy,proto3,oneof"`
+}
+
 func (*CheckAccessRequest_Permission) isCheckAccessRequest_Action() {}
 
 func (*CheckAccessRequest_Duty) isCheckAccessRequest_Action() {}
+
+func (*CheckAccessRequest_Copy) isCheckAccessRequest_Action() {}
+
+// Asks whether a copy keeps the protection that the policy gives its source. It ignores ACLs, and needs no duty.
+type CopyCheck struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The permission to compare.
+	Permission Permission `protobuf:"varint,1,opt,name=permission,proto3,enum=grove.v1.Permission" json:"permission,omitempty"`
+	// The path of the copy. The result is true only if everyone with the permission at or below this path also has it at
+	// and below the source. If empty, the result is whether every client has the permission at the source's path.
+	Destination   string `protobuf:"bytes,2,opt,name=destination,proto3" json:"destination,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CopyCheck) Reset() {
+	*x = CopyCheck{}
+	mi := &file_grove_v1_access_proto_msgTypes[21]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CopyCheck) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CopyCheck) ProtoMessage() {}
+
+func (x *CopyCheck) ProtoReflect() protoreflect.Message {
+	mi := &file_grove_v1_access_proto_msgTypes[21]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CopyCheck.ProtoReflect.Descriptor instead.
+func (*CopyCheck) Descriptor() ([]byte, []int) {
+	return file_grove_v1_access_proto_rawDescGZIP(), []int{21}
+}
+
+func (x *CopyCheck) GetPermission() Permission {
+	if x != nil {
+		return x.Permission
+	}
+	return Permission_PERMISSION_UNSPECIFIED
+}
+
+func (x *CopyCheck) GetDestination() string {
+	if x != nil {
+		return x.Destination
+	}
+	return ""
+}
 
 // The result of an access check.
 type CheckAccessResponse struct {
@@ -1710,7 +1779,7 @@ type CheckAccessResponse struct {
 
 func (x *CheckAccessResponse) Reset() {
 	*x = CheckAccessResponse{}
-	mi := &file_grove_v1_access_proto_msgTypes[21]
+	mi := &file_grove_v1_access_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1722,7 +1791,7 @@ func (x *CheckAccessResponse) String() string {
 func (*CheckAccessResponse) ProtoMessage() {}
 
 func (x *CheckAccessResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_access_proto_msgTypes[21]
+	mi := &file_grove_v1_access_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1735,7 +1804,7 @@ func (x *CheckAccessResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CheckAccessResponse.ProtoReflect.Descriptor instead.
 func (*CheckAccessResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_access_proto_rawDescGZIP(), []int{21}
+	return file_grove_v1_access_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *CheckAccessResponse) GetHeader() *ResponseHeader {
@@ -1770,7 +1839,7 @@ type ListTenantsRequest struct {
 
 func (x *ListTenantsRequest) Reset() {
 	*x = ListTenantsRequest{}
-	mi := &file_grove_v1_access_proto_msgTypes[22]
+	mi := &file_grove_v1_access_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1782,7 +1851,7 @@ func (x *ListTenantsRequest) String() string {
 func (*ListTenantsRequest) ProtoMessage() {}
 
 func (x *ListTenantsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_access_proto_msgTypes[22]
+	mi := &file_grove_v1_access_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1795,7 +1864,7 @@ func (x *ListTenantsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListTenantsRequest.ProtoReflect.Descriptor instead.
 func (*ListTenantsRequest) Descriptor() ([]byte, []int) {
-	return file_grove_v1_access_proto_rawDescGZIP(), []int{22}
+	return file_grove_v1_access_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *ListTenantsRequest) GetRead() *ReadOptions {
@@ -1818,7 +1887,7 @@ type ListTenantsResponse struct {
 
 func (x *ListTenantsResponse) Reset() {
 	*x = ListTenantsResponse{}
-	mi := &file_grove_v1_access_proto_msgTypes[23]
+	mi := &file_grove_v1_access_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1830,7 +1899,7 @@ func (x *ListTenantsResponse) String() string {
 func (*ListTenantsResponse) ProtoMessage() {}
 
 func (x *ListTenantsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_access_proto_msgTypes[23]
+	mi := &file_grove_v1_access_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1843,7 +1912,7 @@ func (x *ListTenantsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListTenantsResponse.ProtoReflect.Descriptor instead.
 func (*ListTenantsResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_access_proto_rawDescGZIP(), []int{23}
+	return file_grove_v1_access_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *ListTenantsResponse) GetHeader() *ResponseHeader {
@@ -1885,7 +1954,7 @@ type TenantUsage struct {
 
 func (x *TenantUsage) Reset() {
 	*x = TenantUsage{}
-	mi := &file_grove_v1_access_proto_msgTypes[24]
+	mi := &file_grove_v1_access_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1897,7 +1966,7 @@ func (x *TenantUsage) String() string {
 func (*TenantUsage) ProtoMessage() {}
 
 func (x *TenantUsage) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_access_proto_msgTypes[24]
+	mi := &file_grove_v1_access_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1910,7 +1979,7 @@ func (x *TenantUsage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TenantUsage.ProtoReflect.Descriptor instead.
 func (*TenantUsage) Descriptor() ([]byte, []int) {
-	return file_grove_v1_access_proto_rawDescGZIP(), []int{24}
+	return file_grove_v1_access_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *TenantUsage) GetTenant() *Tenant {
@@ -2069,18 +2138,24 @@ const file_grove_v1_access_proto_rawDesc = "" +
 	"\x12_expected_aversion\"h\n" +
 	"\x10ResetAclResponse\x120\n" +
 	"\x06header\x18\x01 \x01(\v2\x18.grove.v1.ResponseHeaderR\x06header\x12\"\n" +
-	"\x04stat\x18\x02 \x01(\v2\x0e.grove.v1.StatR\x04stat\"\xef\x01\n" +
+	"\x04stat\x18\x02 \x01(\v2\x0e.grove.v1.StatR\x04stat\"\x9a\x02\n" +
 	"\x12CheckAccessRequest\x126\n" +
 	"\n" +
 	"permission\x18\x01 \x01(\x0e2\x14.grove.v1.PermissionH\x00R\n" +
 	"permission\x12$\n" +
-	"\x04duty\x18\x02 \x01(\x0e2\x0e.grove.v1.DutyH\x00R\x04duty\x12\x12\n" +
+	"\x04duty\x18\x02 \x01(\x0e2\x0e.grove.v1.DutyH\x00R\x04duty\x12)\n" +
+	"\x04copy\x18\x06 \x01(\v2\x13.grove.v1.CopyCheckH\x00R\x04copy\x12\x12\n" +
 	"\x04path\x18\x03 \x01(\tR\x04path\x122\n" +
 	"\n" +
 	"identities\x18\x04 \x03(\v2\x12.grove.v1.IdentityR\n" +
 	"identities\x12)\n" +
 	"\x04read\x18\x05 \x01(\v2\x15.grove.v1.ReadOptionsR\x04readB\b\n" +
-	"\x06action\"\x8a\x01\n" +
+	"\x06action\"c\n" +
+	"\tCopyCheck\x124\n" +
+	"\n" +
+	"permission\x18\x01 \x01(\x0e2\x14.grove.v1.PermissionR\n" +
+	"permission\x12 \n" +
+	"\vdestination\x18\x02 \x01(\tR\vdestination\"\x8a\x01\n" +
 	"\x13CheckAccessResponse\x120\n" +
 	"\x06header\x18\x01 \x01(\v2\x18.grove.v1.ResponseHeaderR\x06header\x12\x1d\n" +
 	"\aallowed\x18\x02 \x01(\bH\x00R\aallowed\x88\x01\x01\x12\x16\n" +
@@ -2134,7 +2209,7 @@ func file_grove_v1_access_proto_rawDescGZIP() []byte {
 }
 
 var file_grove_v1_access_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
-var file_grove_v1_access_proto_msgTypes = make([]protoimpl.MessageInfo, 25)
+var file_grove_v1_access_proto_msgTypes = make([]protoimpl.MessageInfo, 26)
 var file_grove_v1_access_proto_goTypes = []any{
 	(Duty)(0),                    // 0: grove.v1.Duty
 	(PathMode)(0),                // 1: grove.v1.PathMode
@@ -2159,27 +2234,28 @@ var file_grove_v1_access_proto_goTypes = []any{
 	(*ResetAclRequest)(nil),      // 20: grove.v1.ResetAclRequest
 	(*ResetAclResponse)(nil),     // 21: grove.v1.ResetAclResponse
 	(*CheckAccessRequest)(nil),   // 22: grove.v1.CheckAccessRequest
-	(*CheckAccessResponse)(nil),  // 23: grove.v1.CheckAccessResponse
-	(*ListTenantsRequest)(nil),   // 24: grove.v1.ListTenantsRequest
-	(*ListTenantsResponse)(nil),  // 25: grove.v1.ListTenantsResponse
-	(*TenantUsage)(nil),          // 26: grove.v1.TenantUsage
-	(*Identity)(nil),             // 27: grove.v1.Identity
-	(Permission)(0),              // 28: grove.v1.Permission
-	(*ReadOptions)(nil),          // 29: grove.v1.ReadOptions
-	(*ResponseHeader)(nil),       // 30: grove.v1.ResponseHeader
-	(*Acl)(nil),                  // 31: grove.v1.Acl
-	(*Stat)(nil),                 // 32: grove.v1.Stat
+	(*CopyCheck)(nil),            // 23: grove.v1.CopyCheck
+	(*CheckAccessResponse)(nil),  // 24: grove.v1.CheckAccessResponse
+	(*ListTenantsRequest)(nil),   // 25: grove.v1.ListTenantsRequest
+	(*ListTenantsResponse)(nil),  // 26: grove.v1.ListTenantsResponse
+	(*TenantUsage)(nil),          // 27: grove.v1.TenantUsage
+	(*Identity)(nil),             // 28: grove.v1.Identity
+	(Permission)(0),              // 29: grove.v1.Permission
+	(*ReadOptions)(nil),          // 30: grove.v1.ReadOptions
+	(*ResponseHeader)(nil),       // 31: grove.v1.ResponseHeader
+	(*Acl)(nil),                  // 32: grove.v1.Acl
+	(*Stat)(nil),                 // 33: grove.v1.Stat
 }
 var file_grove_v1_access_proto_depIdxs = []int32{
 	3,  // 0: grove.v1.User.secrets:type_name -> grove.v1.Secret
-	27, // 1: grove.v1.AccessRole.members:type_name -> grove.v1.Identity
+	28, // 1: grove.v1.AccessRole.members:type_name -> grove.v1.Identity
 	5,  // 2: grove.v1.AccessRole.grants:type_name -> grove.v1.Grant
 	0,  // 3: grove.v1.AccessRole.duties:type_name -> grove.v1.Duty
-	28, // 4: grove.v1.Grant.permissions:type_name -> grove.v1.Permission
+	29, // 4: grove.v1.Grant.permissions:type_name -> grove.v1.Permission
 	1,  // 5: grove.v1.ClosedPath.mode:type_name -> grove.v1.PathMode
 	8,  // 6: grove.v1.Tenant.limits:type_name -> grove.v1.TenantLimits
-	29, // 7: grove.v1.GetAccessRequest.read:type_name -> grove.v1.ReadOptions
-	30, // 8: grove.v1.GetAccessResponse.header:type_name -> grove.v1.ResponseHeader
+	30, // 7: grove.v1.GetAccessRequest.read:type_name -> grove.v1.ReadOptions
+	31, // 8: grove.v1.GetAccessResponse.header:type_name -> grove.v1.ResponseHeader
 	2,  // 9: grove.v1.GetAccessResponse.users:type_name -> grove.v1.User
 	4,  // 10: grove.v1.GetAccessResponse.roles:type_name -> grove.v1.AccessRole
 	6,  // 11: grove.v1.GetAccessResponse.closed_paths:type_name -> grove.v1.ClosedPath
@@ -2195,36 +2271,38 @@ var file_grove_v1_access_proto_depIdxs = []int32{
 	6,  // 21: grove.v1.AccessEdit.set_mode:type_name -> grove.v1.ClosedPath
 	7,  // 22: grove.v1.AccessEdit.set_tenant:type_name -> grove.v1.Tenant
 	5,  // 23: grove.v1.SetGrant.grant:type_name -> grove.v1.Grant
-	27, // 24: grove.v1.Binding.member:type_name -> grove.v1.Identity
+	28, // 24: grove.v1.Binding.member:type_name -> grove.v1.Identity
 	0,  // 25: grove.v1.SetDuties.duties:type_name -> grove.v1.Duty
-	30, // 26: grove.v1.ChangeAccessResponse.header:type_name -> grove.v1.ResponseHeader
-	31, // 27: grove.v1.ResetAclRequest.acl:type_name -> grove.v1.Acl
-	30, // 28: grove.v1.ResetAclResponse.header:type_name -> grove.v1.ResponseHeader
-	32, // 29: grove.v1.ResetAclResponse.stat:type_name -> grove.v1.Stat
-	28, // 30: grove.v1.CheckAccessRequest.permission:type_name -> grove.v1.Permission
+	31, // 26: grove.v1.ChangeAccessResponse.header:type_name -> grove.v1.ResponseHeader
+	32, // 27: grove.v1.ResetAclRequest.acl:type_name -> grove.v1.Acl
+	31, // 28: grove.v1.ResetAclResponse.header:type_name -> grove.v1.ResponseHeader
+	33, // 29: grove.v1.ResetAclResponse.stat:type_name -> grove.v1.Stat
+	29, // 30: grove.v1.CheckAccessRequest.permission:type_name -> grove.v1.Permission
 	0,  // 31: grove.v1.CheckAccessRequest.duty:type_name -> grove.v1.Duty
-	27, // 32: grove.v1.CheckAccessRequest.identities:type_name -> grove.v1.Identity
-	29, // 33: grove.v1.CheckAccessRequest.read:type_name -> grove.v1.ReadOptions
-	30, // 34: grove.v1.CheckAccessResponse.header:type_name -> grove.v1.ResponseHeader
-	29, // 35: grove.v1.ListTenantsRequest.read:type_name -> grove.v1.ReadOptions
-	30, // 36: grove.v1.ListTenantsResponse.header:type_name -> grove.v1.ResponseHeader
-	26, // 37: grove.v1.ListTenantsResponse.tenants:type_name -> grove.v1.TenantUsage
-	7,  // 38: grove.v1.TenantUsage.tenant:type_name -> grove.v1.Tenant
-	9,  // 39: grove.v1.AccessService.GetAccess:input_type -> grove.v1.GetAccessRequest
-	12, // 40: grove.v1.AccessService.ChangeAccess:input_type -> grove.v1.ChangeAccessRequest
-	20, // 41: grove.v1.AccessService.ResetAcl:input_type -> grove.v1.ResetAclRequest
-	22, // 42: grove.v1.AccessService.CheckAccess:input_type -> grove.v1.CheckAccessRequest
-	24, // 43: grove.v1.AccessService.ListTenants:input_type -> grove.v1.ListTenantsRequest
-	10, // 44: grove.v1.AccessService.GetAccess:output_type -> grove.v1.GetAccessResponse
-	19, // 45: grove.v1.AccessService.ChangeAccess:output_type -> grove.v1.ChangeAccessResponse
-	21, // 46: grove.v1.AccessService.ResetAcl:output_type -> grove.v1.ResetAclResponse
-	23, // 47: grove.v1.AccessService.CheckAccess:output_type -> grove.v1.CheckAccessResponse
-	25, // 48: grove.v1.AccessService.ListTenants:output_type -> grove.v1.ListTenantsResponse
-	44, // [44:49] is the sub-list for method output_type
-	39, // [39:44] is the sub-list for method input_type
-	39, // [39:39] is the sub-list for extension type_name
-	39, // [39:39] is the sub-list for extension extendee
-	0,  // [0:39] is the sub-list for field type_name
+	23, // 32: grove.v1.CheckAccessRequest.copy:type_name -> grove.v1.CopyCheck
+	28, // 33: grove.v1.CheckAccessRequest.identities:type_name -> grove.v1.Identity
+	30, // 34: grove.v1.CheckAccessRequest.read:type_name -> grove.v1.ReadOptions
+	29, // 35: grove.v1.CopyCheck.permission:type_name -> grove.v1.Permission
+	31, // 36: grove.v1.CheckAccessResponse.header:type_name -> grove.v1.ResponseHeader
+	30, // 37: grove.v1.ListTenantsRequest.read:type_name -> grove.v1.ReadOptions
+	31, // 38: grove.v1.ListTenantsResponse.header:type_name -> grove.v1.ResponseHeader
+	27, // 39: grove.v1.ListTenantsResponse.tenants:type_name -> grove.v1.TenantUsage
+	7,  // 40: grove.v1.TenantUsage.tenant:type_name -> grove.v1.Tenant
+	9,  // 41: grove.v1.AccessService.GetAccess:input_type -> grove.v1.GetAccessRequest
+	12, // 42: grove.v1.AccessService.ChangeAccess:input_type -> grove.v1.ChangeAccessRequest
+	20, // 43: grove.v1.AccessService.ResetAcl:input_type -> grove.v1.ResetAclRequest
+	22, // 44: grove.v1.AccessService.CheckAccess:input_type -> grove.v1.CheckAccessRequest
+	25, // 45: grove.v1.AccessService.ListTenants:input_type -> grove.v1.ListTenantsRequest
+	10, // 46: grove.v1.AccessService.GetAccess:output_type -> grove.v1.GetAccessResponse
+	19, // 47: grove.v1.AccessService.ChangeAccess:output_type -> grove.v1.ChangeAccessResponse
+	21, // 48: grove.v1.AccessService.ResetAcl:output_type -> grove.v1.ResetAclResponse
+	24, // 49: grove.v1.AccessService.CheckAccess:output_type -> grove.v1.CheckAccessResponse
+	26, // 50: grove.v1.AccessService.ListTenants:output_type -> grove.v1.ListTenantsResponse
+	46, // [46:51] is the sub-list for method output_type
+	41, // [41:46] is the sub-list for method input_type
+	41, // [41:41] is the sub-list for extension type_name
+	41, // [41:41] is the sub-list for extension extendee
+	0,  // [0:41] is the sub-list for field type_name
 }
 
 func init() { file_grove_v1_access_proto_init() }
@@ -2253,15 +2331,16 @@ func file_grove_v1_access_proto_init() {
 	file_grove_v1_access_proto_msgTypes[20].OneofWrappers = []any{
 		(*CheckAccessRequest_Permission)(nil),
 		(*CheckAccessRequest_Duty)(nil),
+		(*CheckAccessRequest_Copy)(nil),
 	}
-	file_grove_v1_access_proto_msgTypes[21].OneofWrappers = []any{}
+	file_grove_v1_access_proto_msgTypes[22].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_grove_v1_access_proto_rawDesc), len(file_grove_v1_access_proto_rawDesc)),
 			NumEnums:      2,
-			NumMessages:   25,
+			NumMessages:   26,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -109,6 +109,14 @@ public interface GroveAdmin extends AutoCloseable {
      */
     CompletableFuture<AccessDecision> checkPermission(Permission permission, String path, List<Identity> identities);
 
+    /**
+     * Returns whether everyone to whom the policy gives a permission at or below {@code destination} also has it at and
+     * below {@code source}. It ignores ACLs, and needs no duty. Errors: BAD_ARGUMENTS.
+     *
+     * @param destination empty to check whether every client has the permission at the source's path
+     */
+    CompletableFuture<AccessDecision> checkCopy(Permission permission, String source, String destination);
+
     /** Returns whether a client has a duty; identities and errors are the same as for {@link #checkPermission}. */
     CompletableFuture<AccessDecision> checkDuty(Duty duty, List<Identity> identities);
 

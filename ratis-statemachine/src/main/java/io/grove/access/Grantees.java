@@ -18,9 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param top the root of the subtree; null for all clients
  */
 public record Grantees(@Nullable ZnodePath top) {
-    /** The scheme with which an access check names grantees. The ID is the path, or empty for all clients. */
-    public static final String SCHEME = "grantees";
-
     /**
      * Whether those with a permission in the subtree also have it at and below a path. For all clients, only the path
      * itself is checked.

@@ -14,7 +14,6 @@ import io.grove.client.Duty;
 import io.grove.client.GroveAdmin;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
-import io.grove.client.Identity;
 import io.grove.client.PathMode;
 import io.grove.client.Permission;
 import io.grove.client.Root;
@@ -31,9 +30,6 @@ import java.util.stream.Stream;
  * relative to the client root.
  */
 public final class LivePolicy implements AutoCloseable {
-    /** The scheme with which a permission check asks about the grantees of a path, and not about one client. */
-    private static final String GRANTEES = "grantees";
-
     private static final AccessPolicy ALL_CLOSED =
             new AccessPolicy(0, Map.of(), Map.of(), Map.of("/", PathMode.CLOSED), Map.of());
 
@@ -138,11 +134,10 @@ public final class LivePolicy implements AutoCloseable {
         return ask(permission, from, root.whole(to)).orElse(false);
     }
 
-    /** Whether these grantees have a permission at a path; empty if the member does not know this question. */
-    private Optional<Boolean> ask(Permission permission, String path, String grantees) {
+    /** See {@link GroveAdmin#checkCopy}; empty if the member does not know this question. */
+    private Optional<Boolean> ask(Permission permission, String path, String destination) {
         try {
-            List<Identity> who = List.of(new Identity(GRANTEES, grantees));
-            return Optional.of(await(admin.checkPermission(permission, root.whole(path), who))
+            return Optional.of(await(admin.checkCopy(permission, root.whole(path), destination))
                     .isAllowed());
         } catch (GroveException rejected) {
             if (rejected.reason() != Reason.BAD_ARGUMENTS) {

@@ -304,6 +304,11 @@ final class UnaryAdmin implements GroveAdmin {
     }
 
     @Override
+    public CompletableFuture<AccessDecision> checkCopy(Permission permission, String source, String destination) {
+        return check(AccessMapping.copyRequest(permission, source, destination));
+    }
+
+    @Override
     public CompletableFuture<AccessDecision> checkDuty(Duty duty, List<Identity> identities) {
         return check(AccessMapping.request(duty, identities));
     }

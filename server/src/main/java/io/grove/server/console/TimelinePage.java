@@ -115,7 +115,8 @@ final class TimelinePage implements Page {
             page = peers.auditRecords(other.peerAddress(), request)
                     .thenApply(Optional::of)
                     .exceptionally(_ -> Optional.empty())
-                    .thenCompose(found -> found.map(checked).orElseGet(() -> CompletableFuture.completedFuture(new JsonObject())));
+                    .thenCompose(found ->
+                            found.map(checked).orElseGet(() -> CompletableFuture.completedFuture(new JsonObject())));
         } else {
             receiver.accept(rejections.badArguments(visit.request(), "the ensemble has no such member"));
             return;

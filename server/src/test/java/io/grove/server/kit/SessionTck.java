@@ -123,8 +123,10 @@ interface SessionTck extends Rules {
         root.ask(Asks.setAcl("/zookeeper", Asks.acl(Asks.entry("world", "anyone", Permission.PERMISSION_READ))));
         try {
             long victim = another().session().getSessionId();
-            assertThat(rejectionOf(() -> administrator().anonymous().list(0))).isEqualTo(ErrorReason.ERROR_REASON_NO_AUTH);
-            assertThat(rejectionOf(() -> administrator().anonymous().kill(victim))).isEqualTo(ErrorReason.ERROR_REASON_NO_AUTH);
+            assertThat(rejectionOf(() -> administrator().anonymous().list(0)))
+                    .isEqualTo(ErrorReason.ERROR_REASON_NO_AUTH);
+            assertThat(rejectionOf(() -> administrator().anonymous().kill(victim)))
+                    .isEqualTo(ErrorReason.ERROR_REASON_NO_AUTH);
             assertRejected(
                     ErrorReason.ERROR_REASON_NO_AUTH,
                     Request.newBuilder()
@@ -142,8 +144,7 @@ interface SessionTck extends Rules {
         Endpoint root = another();
         root.login("root", "secret");
 
-        assertThat(root
-                        .ask(Request.newBuilder()
+        assertThat(root.ask(Request.newBuilder()
                                 .setListEphemerals(ListEphemeralsRequest.newBuilder()
                                         .setSessionId(other.session().getSessionId())))
                         .getListEphemerals()

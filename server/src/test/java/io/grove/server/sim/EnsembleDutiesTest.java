@@ -157,8 +157,12 @@ class EnsembleDutiesTest {
                 .extracting(listed -> listed.session().id())
                 .containsExactly(session, other);
 
-        write(Caller.ANONYMOUS.with(new Identity(Identity.SUPER, "root")), new Command.SetAcl(
-                SystemPaths.ZOOKEEPER, new Acl(List.of(new AclEntry(ADMIN, Permission.ALL))), OptionalLong.empty()));
+        write(
+                Caller.ANONYMOUS.with(new Identity(Identity.SUPER, "root")),
+                new Command.SetAcl(
+                        SystemPaths.ZOOKEEPER,
+                        new Acl(List.of(new AclEntry(ADMIN, Permission.ALL))),
+                        OptionalLong.empty()));
         assertThat(reason(list(Caller.ANONYMOUS))).isEqualTo(RejectionReason.NO_AUTH);
         assertThat(reason(kill(session, Caller.ANONYMOUS))).isEqualTo(RejectionReason.NO_AUTH);
         assertThat(ensemble.oracle.state().sessions().find(session)).isNotNull();

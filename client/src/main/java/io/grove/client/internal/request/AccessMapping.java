@@ -5,6 +5,7 @@ import io.grove.api.v1.AccessRole;
 import io.grove.api.v1.ChangeAccessRequest;
 import io.grove.api.v1.CheckAccessRequest;
 import io.grove.api.v1.ClosedPath;
+import io.grove.api.v1.CopyCheck;
 import io.grove.api.v1.GetAccessResponse;
 import io.grove.api.v1.Grant;
 import io.grove.api.v1.ListTenantsResponse;
@@ -78,6 +79,16 @@ public final class AccessMapping {
         return about(identities)
                 .setPermission(EnumMapping.permission(permission))
                 .setPath(path)
+                .build();
+    }
+
+    /** The request that checks whether a copy keeps its protection. */
+    public static CheckAccessRequest copyRequest(Permission permission, String source, String destination) {
+        CheckAccessRequest plain = request(permission, source, List.of());
+        return plain.toBuilder()
+                .setCopy(CopyCheck.newBuilder()
+                        .setPermission(plain.getPermission())
+                        .setDestination(destination))
                 .build();
     }
 

@@ -156,8 +156,6 @@ final class LongCalls {
                 LOG.warn("event=call_failed operation={} reason=\"{}\"", operation.label(), e.toString());
                 rejection = Rejection.of(
                         RejectionReason.INTERNAL, Objects.requireNonNullElse(e.getMessage(), e.toString()));
-            } catch (RejectedException e) {
-                rejection = e.rejection();
             } catch (RuntimeException | Error e) {
                 LOG.error("event=defect operation={}", operation, e);
                 rejection = Rejection.of(RejectionReason.INTERNAL, "internal member error");

@@ -60,10 +60,8 @@ public final class AccessMapping {
         Query query = switch (request.getActionCase()) {
             case PERMISSION ->
                 new Query.CheckPermission(
-                        AclMapping.permission(request.getPermission()),
-                        path(request.getPath()),
-                        other,
-                        grantees(request));
+                        AclMapping.permission(request.getPermission()), path(request.getPath()), other, null);
+            case COPY -> copyCheck(request);
             case DUTY -> new Query.CheckDuty(duty(request.getDuty()), other);
             case ACTION_NOT_SET -> throw RejectedException.badArguments("the permission or duty is missing");
         };
@@ -92,22 +90,20 @@ public final class AccessMapping {
         return ReadMapping.UNARY.options(read);
     }
 
-    /** The grantees that a permission check asks about; null if it asks about a single client. */
-    private static @Nullable Grantees grantees(CheckAccessRequest request) {
-        if (!request.hasPermission()
-                || request.getIdentitiesCount() != 1
-                || !request.getIdentities(0).getScheme().equals(Grantees.SCHEME)) {
-            return null;
+    private static Query copyCheck(CheckAccessRequest request) {
+        if (request.getIdentitiesCount() > 0) {
+            throw RejectedException.badArguments("the check of a copy takes no identities");
         }
-        String top = request.getIdentities(0).getId();
-        return new Grantees(top.isEmpty() ? null : path(top));
+        String destination = request.getCopy().getDestination();
+        return new Query.CheckPermission(
+                AclMapping.permission(request.getCopy().getPermission()),
+                path(request.getPath()),
+                null,
+                new Grantees(destination.isEmpty() ? null : path(destination)));
     }
 
-    /** The client whose access is checked; null for the caller itself, and for a question about grantees. */
+    /** The client whose access is checked; null for the caller itself. */
     public static @Nullable Caller other(CheckAccessRequest request) {
-        if (grantees(request) != null) {
-            return null;
-        }
         List<io.grove.api.v1.Identity> messages = request.getIdentitiesList();
         if (messages.size() > IDENTITIES_MAX) {
             throw new RejectedException(
