@@ -147,6 +147,7 @@ public final class GroveServer implements AutoCloseable {
                 this::notReadyReason,
                 this::openPorts,
                 replication::backupProblem,
+                replication::replaceBackups,
                 checks,
                 replication.digests(),
                 replication.membership().administration(),

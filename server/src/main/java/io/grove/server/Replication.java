@@ -22,6 +22,7 @@ import io.grove.server.time.Scheduler;
 import io.grove.server.time.Ticker;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** The part of a member that keeps a replica: the log, the core that applies it, digests and backups. */
@@ -131,6 +132,10 @@ final class Replication implements AutoCloseable {
 
     String backupProblem() {
         return backups.problem();
+    }
+
+    CompletableFuture<Void> replaceBackups() {
+        return backups.replaceAll();
     }
 
     Optional<UUID> ensemble() {

@@ -125,9 +125,22 @@ final class BackupDirectory {
         }
     }
 
+    private Path fileAt(Instant time) {
+        return directory.resolve(cluster + "-" + TIME.format(time) + "-" + member + ".grove");
+    }
+
+    /** The first second from this time on for which this member has no backup file. */
+    Instant unusedTime(Instant from) {
+        Instant time = from;
+        while (Files.exists(fileAt(time))) {
+            time = time.plusSeconds(1);
+        }
+        return time;
+    }
+
     /** Writes a backup, and checks what is on the disk. */
     Backup write(MachineState state, Optional<UUID> ensemble, Instant now) throws IOException {
-        Path file = directory.resolve(cluster + "-" + TIME.format(now) + "-" + member + ".grove");
+        Path file = fileAt(now);
         // The name is fixed, so that a partial file left by a killed member is reused.
         Path part = directory.resolve(
                 cluster + "-" + member + ensemble.map(id -> "-" + id).orElse("") + ".part");
@@ -142,6 +155,11 @@ final class BackupDirectory {
             Files.deleteIfExists(part);
         }
         // The new backup's directory entry has to be on the disk before an older backup is deleted.
+        syncDirectory();
+        return new Backup(file, now, new SnapshotOrigin(ensemble, state.zxid()), EmptyState.matches(state));
+    }
+
+    private void syncDirectory() {
         try {
             Fsync.sync(directory);
         } catch (IOException e) {
@@ -149,7 +167,6 @@ final class BackupDirectory {
             // deleted.
             LOG.warn("event=backup_folder_not_forced folder={} reason=\"{}\"", directory, e.toString());
         }
-        return new Backup(file, now, new SnapshotOrigin(ensemble, state.zxid()), EmptyState.matches(state));
     }
 
     private long written(MachineState state, Optional<UUID> ensemble, Path part) throws IOException {
@@ -182,6 +199,20 @@ final class BackupDirectory {
         for (Backup old : surplus) {
             Files.deleteIfExists(old.file());
         }
+    }
+
+    /**
+     * Deletes the backups of earlier states. Those of the same state stay, so that members that do this at once in a
+     * shared directory do not delete each other's new backups.
+     */
+    void deleteBefore(Backup made) throws IOException {
+        known.clear();
+        for (Backup backup : backups(made.origin(), made.time())) {
+            if (backup.origin().zxid() < made.origin().zxid()) {
+                Files.deleteIfExists(backup.file());
+            }
+        }
+        syncDirectory();
     }
 
     /** Fails the write before the disk is full. */

@@ -16,6 +16,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -169,7 +170,7 @@ public final class ScheduledBackups implements AutoCloseable {
         }
         try {
             if (isDue(directory)) {
-                make(directory);
+                directory.keep(kept, make(directory, Instant.ofEpochMilli(ticker.wallMillis())));
             }
             problem = "";
         } catch (IOException | UncheckedIOException e) { // Listing a directory may throw UncheckedIOException.
@@ -204,15 +205,33 @@ public final class ScheduledBackups implements AutoCloseable {
         return ageMs() >= intervalMs + (source.leads().getAsBoolean() ? intervalMs / 20 : 0);
     }
 
-    private void make(BackupDirectory into) throws IOException {
+    private BackupDirectory.Backup make(BackupDirectory into, Instant now) throws IOException {
         long startMs = tickerMs();
         MachineState state = source.state().get();
-        Instant now = Instant.ofEpochMilli(ticker.wallMillis());
         BackupDirectory.Backup made = into.write(state, source.ensemble().get(), now);
         newestMs = startMs;
         hasMadeOne = true;
         LOG.info("event=backup_made file={} zxid={} took_ms={}", made.file(), state.zxid(), tickerMs() - startMs);
-        into.keep(kept, made);
+        return made;
+    }
+
+    /** Makes a backup, and then deletes all those of earlier states. Does nothing if no backups are scheduled. */
+    public CompletableFuture<Void> replaceAll() {
+        BackupDirectory in = directory;
+        return in == null
+                ? CompletableFuture.completedFuture(null)
+                : CompletableFuture.runAsync(() -> replaceAll(in), writer);
+    }
+
+    private void replaceAll(BackupDirectory in) {
+        try {
+            if (source.state().get().move().isRunning()) {
+                throw new IOException("no backup can be made during a move from ZooKeeper");
+            }
+            in.deleteBefore(make(in, in.unusedTime(Instant.ofEpochMilli(ticker.wallMillis()))));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.grove.server.tracing.Spans;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param notReadyReason why this member is not ready for clients; empty when it is
  * @param openPorts the ports that anyone who reaches them can use
  * @param backupProblem why scheduled backups do not work; empty when they do
+ * @param replaceBackups replaces the scheduled backups with a new one
  * @param checks checks the links, and whether the member could restart
  * @param digests the comparison of states between members
  * @param members the membership, and membership changes
@@ -48,6 +50,7 @@ public record EndpointServices(
         Supplier<String> notReadyReason,
         Supplier<List<OpenPort>> openPorts,
         Supplier<String> backupProblem,
+        Supplier<CompletableFuture<Void>> replaceBackups,
         CheckMonitor checks,
         DigestExchange digests,
         MemberAdministration members,

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grove.access.AccessEdit;
 import io.grove.access.PathMode;
 import io.grove.command.Command;
+import io.grove.command.CommandEnvelope;
 import io.grove.command.Expected;
 import io.grove.command.FeatureLevel;
 import io.grove.command.MoveProgress;
+import io.grove.machine.CoordinationMachine;
 import io.grove.machine.MachineState;
 import io.grove.server.config.ConfigLoader;
 import io.grove.server.sim.SimClock;
@@ -73,6 +75,22 @@ class ScheduledBackupsTest {
             leads = true;
             one.check();
             assertThat(count()).as("two are kept").isEqualTo(2);
+        }
+    }
+
+    @Test
+    void replacingDeletesOnlyTheBackupsOfEarlierStates() throws Exception {
+        try (ScheduledBackups one = member("m1");
+                ScheduledBackups other = member("m2")) {
+            one.check();
+            state = CoordinationMachine.apply(state, 1, CommandEnvelope.ofEnsemble(new Command.Barrier()))
+                    .next();
+
+            one.replaceAll().get();
+            other.replaceAll().get();
+
+            assertThat(count()).isEqualTo(2);
+            assertThat(directory).isDirectoryContaining("glob:**-m1.grove").isDirectoryContaining("glob:**-m2.grove");
         }
     }
 

@@ -225,12 +225,17 @@ public final class HistoryCommand {
     @Command(
             name = "purge",
             description = {
-                "Erases deleted and overwritten data, such as a leaked secret, from all members' disks.",
+                "Erases deleted and overwritten data, such as a leaked secret, from all members.",
                 "All history is lost, and the leader changes once. Requires ADMIN on /zookeeper or the members duty."
             })
     static final class Purge extends ConnectedCommand {
         @Option(names = "--yes", description = "Confirms that earlier changes can no longer be undone.")
         private boolean isConfirmed;
+
+        @Option(
+                names = "--replace-backups",
+                description = "Takes a new backup in each member's backup.folder, and deletes all earlier ones there.")
+        private boolean replacesBackups;
 
         @Override
         public Integer call() {
@@ -238,7 +243,8 @@ public final class HistoryCommand {
                 throw wrongUsage("this deletes the history of all znodes on all members: confirm it with --yes");
             }
             connection().requireReachable();
-            List<String> left = histories().purge(connection().configWithoutSession(), output()::remark);
+            List<String> left =
+                    histories().purge(connection().configWithoutSession(), replacesBackups, output()::remark);
             left.forEach(output()::incomplete);
             if (!left.isEmpty()) {
                 return GroveCli.REFUSED;
@@ -246,7 +252,7 @@ public final class HistoryCommand {
             output().result(
                             new JsonLine().put("purged", true),
                             "",
-                            "All members have purged their history. Backups still contain it.");
+                            "All members have purged their history. Backups in other places still contain it.");
             return 0;
         }
     }

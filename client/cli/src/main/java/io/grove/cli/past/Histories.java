@@ -26,9 +26,10 @@ public interface Histories {
     /**
      * Makes each member erase all deleted and overwritten data from its memory and disk.
      *
+     * @param replacesBackups whether the members replace their scheduled backups with a new one
      * @return a line for each reason why the purge is incomplete
      */
-    List<String> purge(ClientConfig config, Consumer<String> remarks);
+    List<String> purge(ClientConfig config, boolean replacesBackups, Consumer<String> remarks);
 
     /** Creates point-in-time and continuous backups. */
     PastBackups backups();

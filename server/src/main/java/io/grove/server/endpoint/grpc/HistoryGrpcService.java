@@ -155,7 +155,9 @@ final class HistoryGrpcService extends HistoryServiceGrpc.HistoryServiceImplBase
         calls.run(Operation.PURGE_HISTORY, Duty.MEMBERS, false, observer, (caller, response) -> {
             services.audit().done(caller, SessionId.NONE, Operation.PURGE_HISTORY);
             new MemberPurge(services).run(request);
-            response.put(PurgeHistoryResponse.getDefaultInstance());
+            response.put(PurgeHistoryResponse.newBuilder()
+                    .setMember(services.config().ensemble().self().value())
+                    .build());
         });
     }
 }

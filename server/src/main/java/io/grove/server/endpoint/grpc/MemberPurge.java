@@ -16,8 +16,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
 /**
- * Erases the deleted and overwritten values from this member: first from its memory, then from its disk, because the
- * snapshot that replaces the files contains the stored results of writes.
+ * Erases the deleted and overwritten values from this member: first from its memory, then from its disk and its backups,
+ * because the snapshot that replaces the files contains the stored results of writes.
  */
 final class MemberPurge {
     private static final long RESULTS_CHECK_MS = 50;
@@ -60,6 +60,15 @@ final class MemberPurge {
             throw RejectedException.badArguments("sessions still store the result of a commit that read a deleted or"
                     + " overwritten value: " + names(keeping) + "; repeat the purge after their next write, or after"
                     + " `grove sessions kill`");
+        }
+        if (request.getReplaceBackups()) {
+            services.replaceBackups()
+                    .get()
+                    .orTimeout(limitMs, TimeUnit.MILLISECONDS)
+                    .get();
+        } else if (services.config().get(Settings.BACKUP_DIRECTORY).isPresent()) {
+            throw RejectedException.badArguments("the scheduled backups in backup.folder still have the values: repeat"
+                    + " the purge with --replace-backups, which takes a new backup and deletes all earlier ones");
         }
     }
 

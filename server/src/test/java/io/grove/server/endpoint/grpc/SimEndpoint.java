@@ -96,6 +96,7 @@ final class SimEndpoint {
                 () -> "",
                 List::of,
                 () -> "",
+                () -> CompletableFuture.completedFuture(null),
                 noChecks(member.time()),
                 noPeers(),
                 alone(member.log(), member.time(), member.time()),

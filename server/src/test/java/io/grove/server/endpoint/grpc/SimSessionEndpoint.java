@@ -18,6 +18,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** The session stream service of a simulated member's current incarnation. */
 public final class SimSessionEndpoint {
@@ -38,6 +39,7 @@ public final class SimSessionEndpoint {
                 () -> "",
                 List::of,
                 () -> "",
+                () -> CompletableFuture.completedFuture(null),
                 SimEndpoint.noChecks(clock),
                 SimEndpoint.noPeers(),
                 SimEndpoint.alone(node.log(), clock, clock),

@@ -10,6 +10,7 @@ import io.grove.client.internal.EnsembleSurvey;
 import io.grove.client.internal.MemberRoutes;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,7 @@ final class EnsemblePurge {
     private EnsemblePurge() {}
 
     /** Returns a line for each reason why the purge is incomplete. */
-    static List<String> run(ClientConfig config, Consumer<String> remarks) {
+    static List<String> run(ClientConfig config, boolean replacesBackups, Consumer<String> remarks) {
         EnsembleSurvey survey = EnsembleSurvey.of(config, true);
         survey.outage().ifPresent(outage -> {
             throw new GroveException(GroveException.Reason.NO_LEADER, outage + "; nothing was purged");
@@ -60,10 +61,10 @@ final class EnsemblePurge {
         Duration limit = SizedLimits.purge(stateBytes).plus(BEYOND_PURGE);
         List<HistoryCalls> calls = new ArrayList<>();
         try {
-            Map<MemberAddress, CompletableFuture<?>> purges = new LinkedHashMap<>();
+            Map<MemberAddress, CompletableFuture<String>> purges = new LinkedHashMap<>();
             for (MemberAddress member : routes.addresses()) {
                 calls.add(new HistoryCalls(config.withRequestTimeout(limit), member));
-                purges.put(member, calls.getLast().purge(term));
+                purges.put(member, calls.getLast().purge(term, replacesBackups));
             }
             DaemonThreads.runAfter(
                     QUIET_S,
@@ -75,25 +76,32 @@ final class EnsemblePurge {
                         }
                     }));
             List<String> failures = failures(purges);
-            return failures.isEmpty() ? joinedSince(survey, config) : failures;
+            return failures.isEmpty() ? leftOut(purges.values(), config) : failures;
         } finally {
             calls.forEach(HistoryCalls::close);
         }
     }
 
-    /** A member that has joined during the purge may have received the old files. */
-    private static List<String> joinedSince(EnsembleSurvey before, ClientConfig config) {
+    /**
+     * Names the members that have not confirmed the purge. One that has joined meanwhile may have received the old
+     * files, and a load balancer may have sent two calls to one member.
+     */
+    private static List<String> leftOut(Collection<CompletableFuture<String>> purges, ClientConfig config) {
+        List<String> purged = purges.stream().map(CompletableFuture::join).toList();
         return EnsembleSurvey.of(config, true).members().stream()
-                .filter(member -> !before.routes().containsValue(member.id()))
-                .map(member -> member.name() + " did not take part; repeat the purge")
+                .filter(member -> !purged.contains(member.id()))
+                .map(member -> member.name() + " did not take part; repeat the purge with each member's own address")
                 .toList();
     }
 
-    private static List<String> failures(Map<MemberAddress, CompletableFuture<?>> purges) {
+    private static List<String> failures(Map<MemberAddress, CompletableFuture<String>> purges) {
         List<String> failures = new ArrayList<>();
         purges.forEach((member, purge) -> {
             try {
-                purge.join();
+                if (purge.join().isEmpty()) {
+                    failures.add(
+                            member + " runs 0.3.0, which keeps values in memory: upgrade it, and repeat the purge");
+                }
             } catch (CompletionException e) {
                 if (!(e.getCause() instanceof GroveException failure)) {
                     throw e;

@@ -12,6 +12,7 @@ import io.grove.history.Moment;
 import io.grove.history.v1.HistoryServiceGrpc;
 import io.grove.history.v1.Origin;
 import io.grove.history.v1.PurgeHistoryRequest;
+import io.grove.history.v1.PurgeHistoryResponse;
 import io.grove.history.v1.ReadHistoryRequest;
 import io.grove.history.v1.ReadHistoryResponse;
 import io.grove.tree.ZnodePath;
@@ -49,11 +50,14 @@ public final class HistoryCalls implements AutoCloseable {
         return new HistoryStream(calls.stream(HistoryServiceGrpc.getReadHistoryMethod(), request.build()));
     }
 
-    /** Purges the history up to the end of this term. */
-    public CompletableFuture<?> purge(long term) {
-        return calls.call(
-                HistoryServiceGrpc.getPurgeHistoryMethod(),
-                PurgeHistoryRequest.newBuilder().setTerm(term).build());
+    /** Purges the history up to the end of this term. Completes with the member's id, which 0.3.0 leaves empty. */
+    public CompletableFuture<String> purge(long term, boolean replacesBackups) {
+        PurgeHistoryRequest request = PurgeHistoryRequest.newBuilder()
+                .setTerm(term)
+                .setReplaceBackups(replacesBackups)
+                .build();
+        return calls.call(HistoryServiceGrpc.getPurgeHistoryMethod(), request)
+                .thenApply(PurgeHistoryResponse::getMember);
     }
 
     @Override

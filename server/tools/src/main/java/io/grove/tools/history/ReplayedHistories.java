@@ -35,7 +35,7 @@ public final class ReplayedHistories implements Histories {
     }
 
     @Override
-    public List<String> purge(ClientConfig config, Consumer<String> remarks) {
-        return EnsemblePurge.run(config, remarks);
+    public List<String> purge(ClientConfig config, boolean replacesBackups, Consumer<String> remarks) {
+        return EnsemblePurge.run(config, replacesBackups, remarks);
     }
 }

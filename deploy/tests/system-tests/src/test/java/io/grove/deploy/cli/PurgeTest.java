@@ -2,6 +2,7 @@ package io.grove.deploy.cli;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.grove.Grove;
 import io.grove.api.v1.CommitOperation;
@@ -21,6 +22,7 @@ import io.grove.snapshot.SnapshotReader;
 import io.grove.tree.TreeWalk;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -119,6 +121,41 @@ class PurgeTest {
         }
     }
 
+    @Test
+    void scheduledBackupsAreReplacedOnlyOnRequest(@TempDir Path data, @TempDir Path backups) throws Exception {
+        String secret = "third-secret";
+        try (TestEnsemble one = TestEnsemble.start(data, 1, "--backup.folder=" + backups)) {
+            Commands member = Commands.at("127.0.0.1:" + one.clientPort(one.awaitLeader()));
+            member.ok("create", "/key", secret);
+            await().until(() -> backupsIn(backups).size() == 1);
+            member.ok("set", "/key", "harmless");
+
+            Outcome incomplete = member.run("history", "purge", "--yes");
+
+            assertThat(incomplete.exitCode()).as("%s", incomplete).isOne();
+            assertThat(incomplete.err()).contains("--replace-backups");
+            assertThat(backupsIn(backups)).singleElement().asString().contains(secret);
+
+            member.ok("history", "purge", "--yes", "--replace-backups");
+
+            assertThat(backupsIn(backups))
+                    .singleElement()
+                    .asString()
+                    .contains("harmless")
+                    .doesNotContain(secret);
+        }
+    }
+
+    private static List<String> backupsIn(Path backups) throws IOException {
+        List<String> contents = new ArrayList<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(backups, "*.grove")) {
+            for (Path file : files) {
+                contents.add(content(file));
+            }
+        }
+        return contents;
+    }
+
     private static GroveClient connect() throws InterruptedException {
         return Grove.connect(ClientConfig.of("127.0.0.1:" + ensemble.clientPort(ensemble.awaitLeader())));
     }
@@ -152,7 +189,7 @@ class PurgeTest {
 
     /** A snapshot is compressed, so its content is the values in its tree and in its stored results. */
     private static String content(Path file) throws IOException {
-        if (!file.getFileName().toString().matches("snapshot\\.\\d+_\\d+")) {
+        if (!file.getFileName().toString().matches("snapshot\\.\\d+_\\d+|.*\\.grove")) {
             return Files.readString(file, ISO_8859_1);
         }
         List<byte[]> values = new ArrayList<>();
