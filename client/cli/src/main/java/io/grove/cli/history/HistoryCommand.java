@@ -37,7 +37,8 @@ import picocli.CommandLine.Option;
         description = {
             "Shows and restores earlier versions of znodes. By default, members keep one day of history.",
             "Requires ADMIN on /zookeeper or the backup duty, and as much memory as a member.",
-            "A tenant's owner needs neither for that tenant's subtree. While no administrator is named, every client can read the history of the znodes that it may read."
+            "A tenant's owner needs neither for that tenant's subtree. While no administrator is named, every client"
+                    + " can read the history of the znodes that it may read."
         },
         subcommands = {
             HistoryCommand.Ls.class,
@@ -234,7 +235,8 @@ public final class HistoryCommand {
 
         @Option(
                 names = "--replace-backups",
-                description = "Takes a new backup in each member's backup.folder, and deletes all earlier ones there.")
+                description = "Takes a new backup in each member's backup.folder, and deletes all earlier ones there."
+                        + " Also requires the backup duty.")
         private boolean replacesBackups;
 
         @Override

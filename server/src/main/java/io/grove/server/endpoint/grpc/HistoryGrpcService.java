@@ -1,6 +1,8 @@
 package io.grove.server.endpoint.grpc;
 
+import io.grove.access.Access;
 import io.grove.access.Administrators;
+import io.grove.access.Denial;
 import io.grove.access.Duty;
 import io.grove.history.HistoryException;
 import io.grove.history.HistorySink;
@@ -27,6 +29,7 @@ import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -153,11 +156,25 @@ final class HistoryGrpcService extends HistoryServiceGrpc.HistoryServiceImplBase
     @Override
     public void purgeHistory(PurgeHistoryRequest request, StreamObserver<PurgeHistoryResponse> observer) {
         calls.run(Operation.PURGE_HISTORY, Duty.MEMBERS, false, observer, (caller, response) -> {
+            if (request.getReplaceBackups()) {
+                requireNamedForBackups(caller);
+            }
             services.audit().done(caller, SessionId.NONE, Operation.PURGE_HISTORY);
             new MemberPurge(services).run(request);
             response.put(PurgeHistoryResponse.newBuilder()
                     .setMember(services.config().ensemble().self().value())
                     .build());
         });
+    }
+
+    /** Backups are the last defense against a client that deletes everything, so no such client may delete them. */
+    private void requireNamedForBackups(Caller caller) {
+        MachineState state = services.core().state();
+        Access access = state.accessOf(caller);
+        if (!access.isNamedFor(Duty.BACKUP, state.tree())) {
+            Denial denial = Objects.requireNonNullElse(
+                    access.lackingInLog(Duty.BACKUP, state.tree()), Administrators.operatorNeeded("deleting backups"));
+            throw new RejectedException(Rejection.of(denial, SystemPaths.ZOOKEEPER));
+        }
     }
 }

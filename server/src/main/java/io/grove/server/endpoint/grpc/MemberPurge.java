@@ -10,14 +10,15 @@ import io.grove.tree.SessionId;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
 /**
- * Erases the deleted and overwritten values from this member: first from its memory, then from its disk and its backups,
- * because the snapshot that replaces the files contains the stored results of writes.
+ * Erases the deleted and overwritten values from this member: first from its memory, then from its disk and its
+ * backups, because the snapshot that replaces the files contains the stored results of writes.
  */
 final class MemberPurge {
     private static final long RESULTS_CHECK_MS = 50;
@@ -73,15 +74,20 @@ final class MemberPurge {
     }
 
     /** Gives the sessions some time for their next write, and returns those that keep their results. */
-    private List<SessionId> awaitRelease(StoredReads reads) throws InterruptedException {
-        long deadline = services.ticker().nanos()
-                + TimeUnit.MILLISECONDS.toNanos(services.config().get(Settings.REQUEST_TIMEOUT));
+    private List<SessionId> awaitRelease(StoredReads reads) throws ExecutionException, InterruptedException {
+        CompletableFuture<List<SessionId>> result = new CompletableFuture<>();
+        checkRelease(reads, services.config().get(Settings.REQUEST_TIMEOUT), result);
+        return result.get();
+    }
+
+    private void checkRelease(StoredReads reads, long remainingMs, CompletableFuture<List<SessionId>> result) {
         List<SessionId> keeping = reads.sessionsIn(services.core().state());
-        while (!keeping.isEmpty() && services.ticker().nanos() - deadline < 0) {
-            Thread.sleep(RESULTS_CHECK_MS);
-            keeping = reads.sessionsIn(services.core().state());
+        if (keeping.isEmpty() || remainingMs <= 0) {
+            result.complete(keeping);
+        } else {
+            services.scheduler()
+                    .schedule(() -> checkRelease(reads, remainingMs - RESULTS_CHECK_MS, result), RESULTS_CHECK_MS);
         }
-        return keeping;
     }
 
     private static String names(List<SessionId> sessions) {

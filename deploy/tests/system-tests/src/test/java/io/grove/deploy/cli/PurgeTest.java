@@ -136,7 +136,12 @@ class PurgeTest {
             assertThat(incomplete.err()).contains("--replace-backups");
             assertThat(backupsIn(backups)).singleElement().asString().contains(secret);
 
-            member.ok("history", "purge", "--yes", "--replace-backups");
+            assertThat(member.run("history", "purge", "--yes", "--replace-backups")
+                            .err())
+                    .contains("NO_AUTH");
+            assertThat(backupsIn(backups)).singleElement().asString().contains(secret);
+
+            member.ok("history", "purge", "--yes", "--replace-backups", "--auth-file=" + one.operatorFile("m1"));
 
             assertThat(backupsIn(backups))
                     .singleElement()
