@@ -89,6 +89,7 @@ final class SelfPage implements Page {
         self.addProperty("token", logins.token(login));
         self.addProperty("editable", !isReadOnly && !isLoginNeeded);
         self.add("duties", isLoginNeeded ? new JsonArray() : duties(calls.viewer(visit)));
+        self.addProperty("administratorsNamed", core.state().hasAdministrators());
         JsonArray owned = new JsonArray();
         JsonArray readable = new JsonArray();
         if (!isLoginNeeded) {

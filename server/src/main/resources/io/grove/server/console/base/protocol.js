@@ -43,7 +43,7 @@
  * @typedef {{
  *   ensemble: string, member: string, user: string, identities: (string | { scheme: string, id?: string })[],
  *   readOnly: boolean, loginNeeded: boolean, token: string, editable?: boolean, duties: string[], expiresMs?: string,
- *   ownedRoots?: string[], readableRoots?: string[]
+ *   ownedRoots?: string[], readableRoots?: string[], administratorsNamed?: boolean
  * }} Self
  *
  * @typedef {{

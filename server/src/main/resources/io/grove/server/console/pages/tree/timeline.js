@@ -1,7 +1,7 @@
 import { h } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { ensemble } from "../../base/ensemble.js";
-import { useMayObserve } from "../../base/self.js";
+import { self, useMayObserve } from "../../base/self.js";
 import { useStore } from "../../base/store.js";
 import { visible, visibleMessage } from "../../base/text.js";
 import { Command, Loading, Moment, Notice, Problem } from "../../parts/small.js";
@@ -35,11 +35,13 @@ export function Timeline({ path, before }) {
   const members = useStore(ensemble).value?.members ?? [];
   // Pin the zxid, or a busy znode would start a new search with each change.
   const [searched, setSearched] = useState(before);
+  // While no administrator is named, every user can search the records of the znodes that it may read.
+  const isOpenToAll = useStore(self)?.administratorsNamed === false;
   return h(
     "section",
     { class: "timeline", "aria-label": "Earlier changes" },
     h("h2", null, "Earlier changes"),
-    useMayObserve(path)
+    useMayObserve(path) || isOpenToAll
       ? [
           before > searched &&
             h(
