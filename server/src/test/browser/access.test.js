@@ -1,6 +1,5 @@
 import assert from "node:assert/strict";
 import { createHash, randomBytes } from "node:crypto";
-import { listFor } from "./kit/ensemble.js";
 import { tokenFor } from "./kit/issuer.js";
 import { grove, visit } from "./kit/setup.js";
 
@@ -12,7 +11,7 @@ visit("secrets and tokens log in, and the page Access shows the policy", async (
   const sha256 = createHash("sha256").update(secret).digest();
   await grove.create("/billing", "the rates");
   await grove.create("/trial");
-  await grove.call("TreeService/SetAcl", { path: "/zookeeper", acl: listFor("ann") });
+  await grove.restrictAdministration("ann");
   await change(
     { addUser: "billing" },
     { addSecret: { user: "billing", sha256: sha256.toString("base64") } },
@@ -27,7 +26,7 @@ visit("secrets and tokens log in, and the page Access shows the policy", async (
   );
   context.after(async () => {
     await change(mode("/billing", "OPEN"), mode("/trial", "OPEN"));
-    await grove.call("TreeService/SetAcl", { path: "/zookeeper", acl: listFor() });
+    await grove.openAdministration();
   });
 
   await tab.go("tree/billing", "Permission denied");

@@ -27,11 +27,11 @@ async function logInAtClosedRoot(tab, user) {
 }
 
 visit("an owner sees its tenant, and an administrator all", async (tab, context) => {
-  await grove.call("TreeService/SetAcl", { path: "/zookeeper", acl: listFor("ann") });
+  await grove.restrictAdministration("ann");
   await change(...tenant("kiosk", listFor("ben")), ...tenant("rival", listFor("cy")));
   context.after(async () => {
     await change(...["kiosk", "rival"].flatMap((name) => removal(name)));
-    await grove.call("TreeService/SetAcl", { path: "/zookeeper", acl: listFor() });
+    await grove.openAdministration();
   });
   await grove.create("/kiosk/cart");
 
@@ -95,7 +95,7 @@ visit("a user with a grant browses and searches it while / is closed", async (ta
 });
 
 visit("the search finds a tenant below a closed parent, and each match once", async (tab, context) => {
-  await grove.call("TreeService/SetAcl", { path: "/zookeeper", acl: listFor("ann") });
+  await grove.restrictAdministration("ann");
   await grove.create("/teams");
   await grove.create("/notice", "bobbin");
   await change(...tenant("loom", listFor("ben"), "/teams/loom"), ...tenant("mill", listFor("ben")), {
@@ -105,7 +105,7 @@ visit("the search finds a tenant below a closed parent, and each match once", as
     await change(...removal("loom", "/teams/loom"), ...removal("mill"), {
       setMode: { path: "/teams", mode: "PATH_MODE_OPEN" },
     });
-    await grove.call("TreeService/SetAcl", { path: "/zookeeper", acl: listFor() });
+    await grove.openAdministration();
   });
   for (const root of ["/teams/loom", "/mill"]) await grove.create(`${root}/stock`, "bobbin");
 

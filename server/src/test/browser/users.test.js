@@ -32,8 +32,8 @@ visit("a user without permissions sees what is allowed, and a message for the re
   await grove.create("/rights/closed", "treasure chest", { acl: listFor("ann") });
   await grove.contend("/rights/closed/inner", "hidden-holder");
   await grove.contend("/rights/open", "known-holder");
-  await grove.call("TreeService/SetAcl", { path: "/zookeeper", acl: listFor("ann") });
-  context.after(() => grove.call("TreeService/SetAcl", { path: "/zookeeper", acl: listFor() }));
+  await grove.restrictAdministration("ann");
+  context.after(() => grove.openAdministration());
   await tab.go("tree/rights?tab=children", "only names are shown", /^closed$/);
   await tab.go("sessions", "grove sessions", "Permission denied");
   await tab.go("tree?find=treasure", "treasure map", "1 match in");

@@ -48,9 +48,28 @@ export class Ensemble {
     process.once("exit", () => this.#up.kill());
     for await (const line of createInterface(this.#up.stdout)) {
       this.members = JSON.parse(line).members;
+      await this.openAdministration();
       return this.findLeader();
     }
     throw new Error("the ensemble did not start");
+  }
+
+  /** Gives every client the duties, which it would otherwise lose with the first ACL that a test leaves behind. */
+  async openAdministration() {
+    await this.call("TreeService/SetAcl", { path: "/zookeeper", acl: listFor() });
+    const duties = ["OBSERVE", "SESSIONS", "BACKUP"].map((name) => `DUTY_${name}`);
+    const edits = [
+      { addRole: "everyone" },
+      { setDuties: { role: "everyone", duties } },
+      { bind: { role: "everyone", member: listFor().entries[0].identity } },
+    ];
+    await this.call("AccessService/ChangeAccess", { edits });
+  }
+
+  /** Makes this user the only administrator, and takes the duties from all other clients. */
+  async restrictAdministration(user) {
+    await this.call("TreeService/SetAcl", { path: "/zookeeper", acl: listFor(user) });
+    await this.call("AccessService/ChangeAccess", { edits: [{ removeRole: "everyone" }] });
   }
 
   async findLeader() {

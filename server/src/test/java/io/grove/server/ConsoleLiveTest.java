@@ -11,6 +11,7 @@ import io.grove.api.internal.net.FreePorts;
 import io.grove.server.testing.Browser;
 import io.grove.server.testing.StreamClient;
 import io.grove.server.testing.TestEnsemble;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -38,6 +39,7 @@ class ConsoleLiveTest {
     private static TestEnsemble member;
     private static Browser browser;
     private static Browser ann;
+    private static Browser operator;
 
     @BeforeAll
     static void start() throws Exception {
@@ -46,6 +48,10 @@ class ConsoleLiveTest {
         browser.load();
         ann = new Browser(PORT);
         ann.logIn("ann", "secret");
+        operator = new Browser(PORT);
+        List<String> credential =
+                List.of(Files.readString(member.operatorFile("m1")).strip().split(":", 3));
+        operator.logIn(credential.get(1), credential.get(2));
     }
 
     @AfterAll
@@ -177,7 +183,7 @@ class ConsoleLiveTest {
         }
 
         JsonArray locks = JsonParser.parseString(
-                        browser.get("api/locks?path=/lock").body())
+                        operator.get("api/locks?path=/lock").body())
                 .getAsJsonArray();
         assertThat(locks).hasSize(1);
         JsonObject lock = locks.get(0).getAsJsonObject();
@@ -202,7 +208,7 @@ class ConsoleLiveTest {
         StreamClient client = StreamClient.open(member.channel("m1"), 30_000);
         assertThat(client.isOpened()).isTrue();
 
-        assertThat(browser.get("api/sessions").body())
+        assertThat(operator.get("api/sessions").body())
                 .contains("\"connection\":{\"member\":\"m1\",\"address\":\"127.0.0.1\"", "\"missing\":[]");
         client.cancel();
     }

@@ -46,7 +46,8 @@ import picocli.CommandLine.Parameters;
             "Moves a live ZooKeeper 3.4 to 3.9, with its sessions, into an empty ensemble.",
             "Clients notice only a restart. The command copies and follows the running ZooKeeper, and stops it with"
                     + " --stop-command, or tells you when to stop it. Then it verifies that it has all acknowledged"
-                    + " writes, and lets Grove serve. Needs ADMIN on /zookeeper, and the superuser or a member's operator.auth if ZooKeeper restricts that znode."
+                    + " writes, and lets Grove serve. Needs ADMIN on /zookeeper, and the superuser or a member's"
+                    + " operator.auth if ZooKeeper restricts that znode."
         },
         footer = {
             "",

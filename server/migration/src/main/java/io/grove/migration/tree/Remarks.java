@@ -93,9 +93,9 @@ public record Remarks(List<String> lines) {
     public static Optional<String> aboutAdministrators(ForeignTree tree) {
         return Optional.ofNullable(tree.find(SystemPaths.ZOOKEEPER.value()))
                 .filter(system -> !system.acl.equals(ForeignTree.OPEN))
-                .map(system ->
-                        "the ACL of /zookeeper will decide who is an administrator of Grove, so 'grove move' needs the superuser, or --auth-file with a member's operator.auth. "
-                                + SUPERUSER);
+                .map(system -> "the ACL of /zookeeper will decide who is an administrator of Grove, so 'grove move'"
+                        + " needs the superuser, or --auth-file with a member's operator.auth. "
+                        + SUPERUSER);
     }
 
     /** A warning that an export lacks the policy; empty if there is no policy. */

@@ -33,8 +33,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replays the history for callers without the duty BACKUP: one replay at a time, scheduled fairly, and without using the administrators'
- * slots. A replay holds a second state, which must fit into {@code state.bytes.max} together with the current state.
+ * Replays the history for callers without the duty BACKUP: one replay at a time, scheduled fairly, and without using
+ * the administrators' slots. A replay holds a second state, which must fit into {@code state.bytes.max} together with
+ * the current state.
  */
 final class SubtreeHistoryCalls {
     private static final Logger LOG = LoggerFactory.getLogger(SubtreeHistoryCalls.class);
@@ -65,8 +66,8 @@ final class SubtreeHistoryCalls {
     }
 
     /**
-     * Starts a call; returns empty if it has no paths, or if administrators are named and the caller does not own a tenant that contains the paths. The future fails with
-     * {@link RejectedException}.
+     * Starts a call; returns empty if it has no paths, or if administrators are named and the caller does not own a
+     * tenant that contains the paths. The future fails with {@link RejectedException}.
      */
     Optional<CompletableFuture<?>> begin(
             ReadHistoryRequest request,

@@ -31,10 +31,13 @@ class AccessWalkTest {
     @BeforeAll
     static void walk() throws Exception {
         ensemble = TestEnsemble.start(directory.resolve("members"), 1);
+        Files.copy(
+                ensemble.operatorFile("m1"),
+                Files.createDirectories(directory.resolve("grove-data/m1/data")).resolve("operator.auth"));
         stranger = Commands.at(ensemble.channel("m1").authority());
         Files.writeString(directory.resolve("policy.yaml"), blocks("yaml"));
         List<String> lines = blocks("sh").lines().toList();
-        assertThat(lines).hasSizeBetween(1, 10);
+        assertThat(lines).hasSizeBetween(1, 11);
         Commands exported = stranger;
         for (String line : lines) {
             String[] words = Stream.of(line.replaceFirst("#.*", "").split(" +"))

@@ -25,7 +25,7 @@ class AclCommandsTest {
 
     @BeforeAll
     static void start() throws Exception {
-        ensemble = TestEnsemble.start(directory.resolve("ensemble"), 1);
+        ensemble = TestEnsemble.start(directory.resolve("ensemble"), 1, TestEnsemble.ANYONE_MAY_NAME);
         anyone = Commands.at("127.0.0.1:" + ensemble.clientPort("m1"));
         anyone.ok(
                 "user",
@@ -140,15 +140,15 @@ class AclCommandsTest {
 
     @Test
     void forceIsRejectedWhileAnAddressIsEnoughToAdminister(@TempDir Path other) throws Exception {
-        try (TestEnsemble open = TestEnsemble.start(other, 1)) {
+        try (TestEnsemble open = TestEnsemble.start(other, 1, TestEnsemble.ANYONE_MAY_NAME)) {
             Commands stranger =
                     Commands.at("127.0.0.1:" + open.clientPort("m1")).with("--auth=digest:eve:secret");
             stranger.ok("create", "/private", "--acl", "user:billing:rwcda");
             String[] force = {"acl", "set", "/private", "auth::rwcda", "--force"};
 
-            assertRejected(stranger.run(force), "administration is restricted");
+            assertRejected(stranger.run(force), "operator.auth");
             stranger.ok("acl", "set", "/zookeeper", "auth::a,ip:127.0.0.0/8:a");
-            assertRejected(stranger.run(force), "administration is restricted");
+            assertRejected(stranger.run(force), "an address is not enough");
         }
     }
 }

@@ -197,17 +197,17 @@ class AdministrationTest {
             client.blocking().create("/billing", null, CreateOptions.ephemeral());
             String id = Long.toString(client.session().orElseThrow().id());
 
-            assertThat(ok("sessions", "list"))
+            assertThat(ok("sessions", "list", ROOT))
                     .contains("SESSION", "billing", "{zone=b}")
                     .doesNotContain("TENANT");
-            assertThat(ok("sessions", "list", "--json"))
+            assertThat(ok("sessions", "list", "--json", ROOT))
                     .contains("{\"session\":" + id + ",\"client_name\":\"billing\",\"labels\":{\"zone\":\"b\"},"
                             + "\"timeout_ms\":10000,\"ephemerals\":1,\"attach_epoch\":1,"
                             + "\"connected_here\":true,\"tenant\":\"\",\"address\":\"127.0.0.1\",\"user\":\"\"}");
-            assertThat(ok("sessions", "ephemerals", id)).isEqualToIgnoringNewLines("/billing");
+            assertThat(ok("sessions", "ephemerals", id, ROOT)).isEqualToIgnoringNewLines("/billing");
 
-            ok("sessions", "kill", id);
-            assertThat(grove("sessions", "kill", id))
+            ok("sessions", "kill", id, ROOT);
+            assertThat(grove("sessions", "kill", id, ROOT))
                     .satisfies(again -> assertThat(again.exitCode()).isEqualTo(1))
                     .satisfies(again -> assertThat(again.err()).startsWith("grove: SESSION_EXPIRED"));
             assertThat(grove("get", "/billing").exitCode()).isEqualTo(1);

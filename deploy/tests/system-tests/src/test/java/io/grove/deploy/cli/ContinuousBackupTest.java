@@ -437,7 +437,8 @@ class ContinuousBackupTest {
             assertThat(rejected.err()).contains("NO_AUTH");
             assertThat(rejected.exitCode()).isOne();
 
-            root.ok("acl", "set", "/zookeeper", "world:anyone:cdrwa");
+            root.ok("role", "duties", "backups", "backup");
+            root.ok("role", "bind", "backups", "ip:127.0.0.1");
             following.awaitZxid(write(1));
             assertThat(following.lines()).noneMatch(line -> line.contains("gap"));
         }

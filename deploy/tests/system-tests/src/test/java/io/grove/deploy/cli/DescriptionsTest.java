@@ -151,7 +151,7 @@ class DescriptionsTest {
         owner.ok("quota", "set", "/zz/none", "--count=9");
         String backup = directory.resolve("backup").toString();
         String imported = directory.resolve("imported").toString();
-        owner.ok("backup", backup);
+        stranger.ok("backup", backup, "--auth-file=" + ensemble.operatorFile("m1"));
         String lines = LOCAL.ok("export", backup);
 
         for (String format : List.of("json", "yaml")) {

@@ -45,6 +45,7 @@ class HistoryCommandsTest {
                 directory.resolve("members"),
                 1,
                 "--super.digest=super:xQJmxLMiHGwaqBvst5y6rkB6HQs=",
+                TestEnsemble.ANYONE_MAY_NAME,
                 "--snapshot.entries=100");
         String address = "127.0.0.1:" + ensemble.clientPort("m1");
         anybody = Commands.at(address);

@@ -63,7 +63,7 @@ class PolicyCommandsTest {
 
     @BeforeAll
     static void start() throws Exception {
-        ensemble = TestEnsemble.start(members, 1);
+        ensemble = TestEnsemble.start(members, 1, TestEnsemble.ANYONE_MAY_NAME);
         address = ensemble.channel("m1").authority();
         stranger = Commands.at(address);
         assertRejected(stranger.run("access", "close", "/early"), 1, "BAD_ARGUMENTS");
@@ -323,20 +323,19 @@ class PolicyCommandsTest {
     }
 
     @Test
-    void changeThatMakesEveryoneAdministratorPrintsWarning() throws Exception {
+    void openingTheLastClosedPathMakesNobodyAnAdministrator() throws Exception {
         try (TestEnsemble other = TestEnsemble.start(directory.resolve("other"), 1)) {
             Commands anyone = Commands.at(other.channel("m1").authority());
+            Commands operator = anyone.with("--auth-file=" + other.operatorFile("m1"));
             Commands boss = anyone.with("--auth=digest:boss:"
-                    + anyone.ok("user", "add", "boss", "-o", "value").strip());
+                    + operator.ok("user", "add", "boss", "-o", "value").strip());
             String closed = file("access: {closed: /, roles: {a: {members: 'user:boss', grants: {/: rwcda}}}}");
             for (String[] change :
                     List.of(new String[] {"access", "open", "/"}, new String[] {"access", "close", "/", "--report"})) {
-                assertThat(boss.run("apply", closed).err()).isEmpty();
-                assertThat(boss.run(change).err()).contains("every client is an administrator");
+                operator.ok("apply", closed);
+                boss.ok(change);
+                assertRejected(anyone.run("role", "bind", "a", "ip:127.0.0.1"), 1, "operator.auth");
             }
-            boss.ok("apply", closed);
-            assertThat(boss.run("apply", file("access: {reported: /}")).err())
-                    .contains("every client is an administrator");
         }
     }
 
@@ -352,7 +351,7 @@ class PolicyCommandsTest {
         assertRejected(root.run("role", "bind", "r", "x509:CN = a, O = b"), 1, "x509:CN=a,O=b");
         String credential = "digest:ann:" + secret;
         assertRejected(stranger.run("get", "/", "--aut=" + credential), 2, "did you mean '--auth'");
-        assertRejected(stranger.run("get", "/", credential), 2, "digest:ann:");
+        assertRejected(stranger.run("get", "/", credential), 2, "argument 3 is unexpected");
         assertRejected(stranger.run("get", "/", "--auth-file", credential), 2, "no such file");
         assertRejected(stranger.run("get", secret, "--json"), 1, "BAD_ARGUMENTS");
         for (String form : List.of("", "ann:", "user:ann:", "digest:")) {

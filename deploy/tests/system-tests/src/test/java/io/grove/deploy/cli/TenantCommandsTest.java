@@ -51,7 +51,7 @@ class TenantCommandsTest {
 
     @BeforeAll
     static void start() throws Exception {
-        ensemble = TestEnsemble.start(members, 1);
+        ensemble = TestEnsemble.start(members, 1, TestEnsemble.ANYONE_MAY_NAME);
         String address = ensemble.channel("m1").authority();
         stranger = Commands.at(address);
         String secret = stranger.ok("user", "add", "root", "-o", "value").strip();

@@ -38,6 +38,7 @@ class TokenCommandsTest {
                 directory,
                 1,
                 "--jwt.issuers.file=" + issuer.writeIssuersFile(directory),
+                "--first.administrator=jwt:local/ann",
                 "--authentication.required=true");
         grove = Commands.at("127.0.0.1:" + ensemble.clientPort("m1"));
         String token = issuer.token("ann", List.of(), Duration.ofHours(1));

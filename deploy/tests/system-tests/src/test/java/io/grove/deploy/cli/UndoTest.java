@@ -342,7 +342,7 @@ class UndoTest {
 
     @Test
     void theOwnerOfAClosedSubtreeRestoresOnlyFromABackup() throws Exception {
-        try (TestEnsemble own = TestEnsemble.start(directory.resolve("members"), 1)) {
+        try (TestEnsemble own = TestEnsemble.start(directory.resolve("members"), 1, TestEnsemble.ANYONE_MAY_NAME)) {
             Commands stranger = Commands.at(own.channel("m1").authority());
             stranger.ok("user", "add", "admin", "billing", "--folder=" + directory.resolve("secrets"));
             Commands admin = stranger.with("--auth-file=" + directory.resolve("secrets/admin.auth"));
