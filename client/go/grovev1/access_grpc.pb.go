@@ -32,7 +32,7 @@ const (
 // For semantics around ctx use and closing/ending streaming RPCs, please refer to https://pkg.go.dev/google.golang.org/grpc/?tab=doc#ClientConn.NewStream.
 //
 // At and below a closed path, a request needs a grant from one of the caller's roles, in addition to the permissions
-// that the ACLs require. An administrator is a caller with ADMIN on `/zookeeper`.
+// that the ACLs require. An administrator is a caller with ADMIN on `/zookeeper`, unless everyone has it.
 type AccessServiceClient interface {
 	// Returns the whole policy to a caller with the duty OBSERVE. A tenant's owner sees only that tenant and its roles.
 	// Errors: NO_AUTH.
@@ -118,7 +118,7 @@ func (c *accessServiceClient) ListTenants(ctx context.Context, in *ListTenantsRe
 // for forward compatibility.
 //
 // At and below a closed path, a request needs a grant from one of the caller's roles, in addition to the permissions
-// that the ACLs require. An administrator is a caller with ADMIN on `/zookeeper`.
+// that the ACLs require. An administrator is a caller with ADMIN on `/zookeeper`, unless everyone has it.
 type AccessServiceServer interface {
 	// Returns the whole policy to a caller with the duty OBSERVE. A tenant's owner sees only that tenant and its roles.
 	// Errors: NO_AUTH.

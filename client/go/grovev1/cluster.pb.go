@@ -2557,9 +2557,11 @@ type AuditRecord struct {
 	// reason for a rejection; or the number of lost records.
 	Detail string `protobuf:"bytes,12,opt,name=detail,proto3" json:"detail,omitempty"`
 	// The tenants whose subtrees, sessions or roles the record concerns.
-	Tenants       []string `protobuf:"bytes,13,rep,name=tenants,proto3" json:"tenants,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Tenants []string `protobuf:"bytes,13,rep,name=tenants,proto3" json:"tenants,omitempty"`
+	// Whether an ACL kept some clients from reading one of the paths, or one of its ancestors, at the time of the change.
+	ProtectedByAcl bool `protobuf:"varint,14,opt,name=protected_by_acl,json=protectedByAcl,proto3" json:"protected_by_acl,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *AuditRecord) Reset() {
@@ -2681,6 +2683,13 @@ func (x *AuditRecord) GetTenants() []string {
 		return x.Tenants
 	}
 	return nil
+}
+
+func (x *AuditRecord) GetProtectedByAcl() bool {
+	if x != nil {
+		return x.ProtectedByAcl
+	}
+	return false
 }
 
 // Requests that were rejected because of one limit.
@@ -3393,7 +3402,7 @@ const file_grove_v1_cluster_proto_rawDesc = "" +
 	"\arecords\x18\x02 \x03(\v2\x15.grove.v1.AuditRecordR\arecords\x12&\n" +
 	"\x0fnext_page_token\x18\x03 \x01(\tR\rnextPageToken\x12!\n" +
 	"\fnewest_token\x18\x04 \x01(\tR\vnewestToken\x12\x18\n" +
-	"\aenabled\x18\x05 \x01(\bR\aenabled\"\xff\x02\n" +
+	"\aenabled\x18\x05 \x01(\bR\aenabled\"\xa9\x03\n" +
 	"\vAuditRecord\x12\x17\n" +
 	"\atime_ms\x18\x01 \x01(\x03R\x06timeMs\x12\x12\n" +
 	"\x04zxid\x18\x02 \x01(\x03R\x04zxid\x12\x16\n" +
@@ -3413,7 +3422,8 @@ const file_grove_v1_cluster_proto_rawDesc = "" +
 	"\n" +
 	"by_service\x18\v \x01(\bR\tbyService\x12\x16\n" +
 	"\x06detail\x18\f \x01(\tR\x06detail\x12\x18\n" +
-	"\atenants\x18\r \x03(\tR\atenants\">\n" +
+	"\atenants\x18\r \x03(\tR\atenants\x12(\n" +
+	"\x10protected_by_acl\x18\x0e \x01(\bR\x0eprotectedByAcl\">\n" +
 	"\fLimitReached\x12\x14\n" +
 	"\x05limit\x18\x01 \x01(\tR\x05limit\x12\x18\n" +
 	"\arefused\x18\x02 \x01(\x03R\arefused\"R\n" +

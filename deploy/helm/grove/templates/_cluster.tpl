@@ -226,7 +226,7 @@ that use it, the chart can't see the cluster, so these checks pass.
 {{- if $left -}}
   {{- $commands := list -}}
   {{- range $left -}}
-    {{- $commands = append $commands (printf "kubectl exec -n %s %s-0 -- grove members remove %s" $root.Release.Namespace $name .) -}}
+    {{- $commands = append $commands (printf "kubectl exec -n %s %s-0 -- grove members remove %s --auth-file /var/lib/grove/data/operator.auth" $root.Release.Namespace $name .) -}}
   {{- end -}}
   {{- $first := ternary "These pods do not follow replicas yet: first upgrade the chart and the image without lowering it. Or run" "Run" $root.Values.changeMembers -}}
   {{- fail (printf "replicas is %d, but %s may still belong to the ensemble of %d: members have to leave before their pods do. %s this, wait until the pods have restarted, and try again:\n  %s\nIf `grove members list` does not show them, lower the number first: kubectl scale -n %s statefulset %s --replicas=%d" $wanted (join " and " $left) $now $first (join "\n  " $commands) $root.Release.Namespace $name $wanted) -}}

@@ -273,10 +273,10 @@ public final class Access {
 
     /**
      * Whether the caller has a duty. While no administrator is named, everyone has the duties until an ACL protects a
-     * znode. Quotas are the exception, because they have an ACL of their own.
+     * znode.
      */
     public boolean has(Duty duty, ZnodeTree tree) {
-        return isNamedFor(duty, tree) || (hasAdminPermission(tree) && (duty == Duty.QUOTAS || !tree.isProtected()));
+        return isNamedFor(duty, tree) || (hasAdminPermission(tree) && !tree.isProtected());
     }
 
     /**
@@ -315,9 +315,20 @@ public final class Access {
         return isNearClosed ? lackingInLog(Duty.QUOTAS, tree) : openQuotaDenial(tree);
     }
 
+    /**
+     * Whether the caller's right to set quotas rests only on the open ACL of {@code /zookeeper/quota}, although ACLs
+     * protect some znodes and no administrator is named. Such a caller may limit only the znodes that it administers.
+     */
+    public boolean setsOnlyOwnQuotas(ZnodeTree tree) {
+        return hasAdminPermission(tree)
+                && !has(Duty.QUOTAS, tree)
+                && Access.of(table, Caller.ANONYMOUS).may(Permission.ADMIN, SystemPaths.QUOTA, tree);
+    }
+
     /** Why the caller may not set every quota; null if the caller may. */
-    @Nullable Denial quotasDenial(ZnodeTree tree) {
-        Denial denial = quotaDenial(ZnodePath.ROOT, tree);
+    @Nullable
+    Denial quotasDenial(ZnodeTree tree) {
+        Denial denial = setsOnlyOwnQuotas(tree) ? lacking(Duty.QUOTAS, tree) : quotaDenial(ZnodePath.ROOT, tree);
         return denial != null || closedAbove(ZnodePath.ROOT) != null ? denial : openQuotaDenial(tree);
     }
 
@@ -357,7 +368,8 @@ public final class Access {
      * The caller's role whose grant of this permission is closest to the root, at or above a path; null if there is
      * none.
      */
-    @Nullable String grantingRole(Permission permission, ZnodePath path) {
+    @Nullable
+    String grantingRole(Permission permission, ZnodePath path) {
         for (Node node = table.index().root(); node != null; node = node.towards(path.value())) {
             int role = firstRole(node.grants(), permission.bit());
             if (role >= 0) {
@@ -368,7 +380,8 @@ public final class Access {
     }
 
     /** The highest closed path at or above a path; null if there is none. */
-    @Nullable ZnodePath closedAbove(ZnodePath path) {
+    @Nullable
+    ZnodePath closedAbove(ZnodePath path) {
         for (Node node = table.index().root(); node != null; node = node.towards(path.value())) {
             if (isClosed(node)) {
                 return node.path();

@@ -57,7 +57,7 @@ public record Decision(boolean isAllowed, String reason) {
                     true, "there are no closed paths, and the ACL of " + SystemPaths.QUOTA + " allows ADMIN");
         }
         if (!access.isNamedFor(duty, tree)) {
-            return new Decision(true, "no administrator is named, and no ACL requires one for this duty");
+            return new Decision(true, "no administrator is named, and no ACL withholds this duty from the caller");
         }
         return new Decision(
                 true,

@@ -24,7 +24,8 @@ public final class Dispatch {
             return handler.feature(command);
         }
 
-        @Nullable Denial denial(Access access) {
+        @Nullable
+        Denial denial(Access access) {
             return handler.denial(access, command);
         }
 

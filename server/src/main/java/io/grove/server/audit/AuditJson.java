@@ -61,8 +61,10 @@ final class AuditJson {
         private String name = "";
         private String detail = "";
         private List<String> tenants = List.of();
+        private boolean isProtected;
 
-        @Nullable AuditRecord read(JsonReader json) throws IOException {
+        @Nullable
+        AuditRecord read(JsonReader json) throws IOException {
             json.beginObject();
             while (json.hasNext()) {
                 field(json.nextName(), json);
@@ -79,7 +81,8 @@ final class AuditJson {
                             paths,
                             outcome,
                             detail,
-                            tenants);
+                            tenants,
+                            isProtected);
         }
 
         private void field(String field, JsonReader json) throws IOException {
@@ -97,6 +100,7 @@ final class AuditJson {
                 case "client" -> name = json.nextString();
                 case "detail" -> detail = json.nextString();
                 case "tenants" -> tenants = texts(json);
+                case "protected" -> isProtected = json.nextBoolean();
                 default -> json.skipValue();
             }
         }

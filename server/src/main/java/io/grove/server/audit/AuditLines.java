@@ -71,6 +71,9 @@ final class AuditLines {
         unlessEmpty("client", client.name());
         unlessEmpty("detail", record.detail());
         unlessEmpty("tenants", record.tenants());
+        if (record.isProtected()) {
+            ascii(",\"protected\":true");
+        }
         ascii("}\n");
     }
 

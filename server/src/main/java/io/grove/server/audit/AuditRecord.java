@@ -18,6 +18,7 @@ import java.util.List;
  * @param outcome {@link #OK}, or the name of the reason for the rejection
  * @param detail additional human-readable information; may be empty
  * @param tenants the tenants whose subtrees, sessions or roles it is about
+ * @param isProtected whether not every client could read one of the paths, or list its ancestors, at that time
  */
 public record AuditRecord(
         long timeMs,
@@ -28,7 +29,8 @@ public record AuditRecord(
         List<String> paths,
         String outcome,
         String detail,
-        List<String> tenants) {
+        List<String> tenants,
+        boolean isProtected) {
     /** The outcome of an accepted request. */
     public static final String OK = "OK";
 
@@ -69,7 +71,7 @@ public record AuditRecord(
             List<String> paths,
             String outcome,
             String detail) {
-        this(timeMs, zxid, member, client, operation, paths, outcome, detail, List.of());
+        this(timeMs, zxid, member, client, operation, paths, outcome, detail, List.of(), false);
     }
 
     /** Creates a notice about missing records, to be written after this record. */
@@ -84,7 +86,12 @@ public record AuditRecord(
 
     /** Returns a copy of this record with the given tenants. */
     AuditRecord of(List<String> names) {
-        return new AuditRecord(timeMs, zxid, member, client, operation, paths, outcome, detail, names);
+        return new AuditRecord(timeMs, zxid, member, client, operation, paths, outcome, detail, names, isProtected);
+    }
+
+    /** Returns a copy that is marked as being about a protected znode. */
+    AuditRecord markedProtected() {
+        return new AuditRecord(timeMs, zxid, member, client, operation, paths, outcome, detail, tenants, true);
     }
 
     /**

@@ -41,7 +41,7 @@ public record ChangeRecords(String member) {
 
     /** Returns the records; none if the command made no user-visible change. */
     List<AuditRecord> of(MachineState before, Applied applied) {
-        List<AuditRecord> records = unmarked(before, applied);
+        List<AuditRecord> records = ProtectedRecords.marked(unmarked(before, applied), before, applied.next());
         Command command = applied.envelope().command();
         boolean isDone = !(applied.result() instanceof Result.Failure);
         if (before.access().tenants().isEmpty() || (isDone && command instanceof Command.ChangeAccess)) {

@@ -113,6 +113,7 @@ public final class TenantRecords {
                 paths,
                 record.outcome(),
                 isOwn ? record.detail() : "",
-                tenants);
+                tenants,
+                record.isProtected());
     }
 }

@@ -13,6 +13,10 @@ import io.grove.tree.Caller;
 import io.grove.tree.Identity;
 import io.grove.tree.Permission;
 import io.grove.tree.SystemPaths;
+import io.grove.tree.TreeWalk;
+import io.grove.tree.Znode;
+import io.grove.tree.ZnodePath;
+import io.grove.tree.ZnodeTree;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -23,12 +27,21 @@ import org.jspecify.annotations.Nullable;
  * @param firstAdministrator the identity that may name administrators, besides the superuser
  */
 record OperatorGate(Optional<Identity> firstAdministrator) {
+    /** Limits the time of the check of a quota. A larger subtree needs an operator. */
+    private static final int QUOTA_ZNODES_MAX = 10_000;
+
     /** Why a caller's command must not be logged; null if the state machine may decide. */
     Reply.@Nullable Rejection rejection(MachineState state, Caller caller, Command command) {
         Denial denial = switch (command) {
             case Command.SetAcl set
             when set.path().equals(SystemPaths.ZOOKEEPER) && namesAdministrators(set.acl()) ->
                 namingDenial(state, caller, "restricting " + SystemPaths.ZOOKEEPER);
+            case Command.SetAcl set
+            when set.path().equals(SystemPaths.QUOTA)
+                    && namesAdministrators(set.acl())
+                    && state.accessOf(Caller.ANONYMOUS).may(Permission.ADMIN, SystemPaths.QUOTA, state.tree()) ->
+                namingDenial(state, caller, "restricting " + SystemPaths.QUOTA);
+            case Command.SetQuota set -> quotaDenial(state, caller, set.path());
             case Command.Move move
             when move.edits().stream().anyMatch(OperatorGate::namesAdministrators) ->
                 namingDenial(state, caller, "copying ZooKeeper's restricted ACL of " + SystemPaths.ZOOKEEPER);
@@ -57,6 +70,44 @@ record OperatorGate(Optional<Identity> firstAdministrator) {
         boolean isOperator =
                 caller.isSuper() || firstAdministrator.filter(caller::is).isPresent();
         return isOperator || state.hasAdministrators() ? null : Administrators.operatorNeeded(action);
+    }
+
+    /** A quota can block all writes to a subtree, so the caller needs ADMIN on each znode that it would limit. */
+    private static @Nullable Denial quotaDenial(MachineState state, Caller caller, ZnodePath path) {
+        Access access = state.accessOf(caller);
+        ZnodeTree tree = state.tree();
+        if (!access.setsOnlyOwnQuotas(tree)) {
+            return null;
+        }
+        boolean isAllowed = tree.find(path) == null
+                ? access.isAllowedByAcl(
+                        Permission.ADMIN, nearestAncestor(tree, path).acl())
+                : administersAll(access, tree.walk(path));
+        return isAllowed
+                ? null
+                : Administrators.operatorNeeded("a quota that may limit other clients' protected znodes");
+    }
+
+    private static Znode nearestAncestor(ZnodeTree tree, ZnodePath path) {
+        Znode znode = tree.root();
+        for (String name : path.names()) {
+            Znode child = znode.child(name);
+            if (child == null) {
+                break;
+            }
+            znode = child;
+        }
+        return znode;
+    }
+
+    private static boolean administersAll(Access access, TreeWalk walk) {
+        for (int count = 1; walk.advance(); count++) {
+            if (count > QUOTA_ZNODES_MAX
+                    || !access.isAllowedByAcl(Permission.ADMIN, walk.znode().acl())) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static @Nullable Denial dutyDenial(MachineState state, Caller caller, Duty duty) {

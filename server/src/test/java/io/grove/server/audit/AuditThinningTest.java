@@ -65,7 +65,7 @@ class AuditThinningTest {
         List<String> tenants = tenant.isEmpty() ? List.of() : List.of(tenant);
         Client client = Client.of(Caller.ANONYMOUS);
         log.add(new AuditRecord(
-                clock.wallMillis(), ++zxid, "m1", client, operation, List.of(path), outcome, "", tenants));
+                clock.wallMillis(), ++zxid, "m1", client, operation, List.of(path), outcome, "", tenants, false));
         return zxid;
     }
 

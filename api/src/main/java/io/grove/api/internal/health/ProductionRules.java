@@ -57,12 +57,20 @@ public final class ProductionRules {
 
     private void policy(GetStatusResponse status) {
         List<String> broad = status.getSetup().getBroadAdministratorsList();
-        if (!broad.isEmpty()) {
-            String who = status.getSetup().getAuthenticationRequired() ? "every authenticated client" : "every client";
-            String where = broad.contains("world:anyone") ? "" : " in " + Diagnosis.and(broad);
-            String next = "run 'grove apply -f grove-certs/policy.yaml', or name only administrators in the ACL of"
-                    + " /zookeeper and in roles with duties";
-            add("", "GroveOpenAdministration", who + where + " has administrative rights", next);
+        String who = status.getSetup().getAuthenticationRequired() ? "every authenticated client" : "every client";
+        if (broad.contains("world:anyone")) {
+            String problem = "no administrator is named, or a role gives duties to " + who;
+            String next =
+                    "run 'grove apply -f grove-certs/policy.yaml', if necessary with a member's operator.auth, and"
+                            + " give duties only to named clients";
+            add("", "GroveOpenAdministration", problem, next);
+        } else if (!broad.isEmpty()) {
+            String next = "name only administrators in the ACL of /zookeeper and in roles with duties";
+            add(
+                    "",
+                    "GroveOpenAdministration",
+                    who + " in " + Diagnosis.and(broad) + " has administrative rights",
+                    next);
         }
         long promised = status.getSetup().getTenantBytes();
         if (promised > status.getStateBytesMax()) {

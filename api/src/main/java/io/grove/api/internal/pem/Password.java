@@ -47,7 +47,8 @@ public final class Password {
         return new Password(origin, text, "");
     }
 
-    @Nullable Path file() {
+    @Nullable
+    Path file() {
         return file;
     }
 

@@ -90,7 +90,8 @@ class ProductionRulesTest {
         second.setAppliedIndex(2);
         assertThat(found())
                 .containsExactly(
-                        "GroveOpenAdministration: every authenticated client has administrative rights",
+                        "GroveOpenAdministration: no administrator is named, or a role gives duties to every"
+                                + " authenticated client",
                         "GroveTenantsOvercommitted: the tenants' byte and znode limits need 101 MiB, but"
                                 + " state.bytes.max is 100 MiB");
     }

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "access",
         description = {
-            "Manages closed paths and prints the access policy. Changes require ADMIN on /zookeeper.",
+            "Manages closed paths and prints the access policy. Changes require an administrator.",
             "At and below a closed path, a request needs both a role's grant ('grove role') and the ACL's permission."
         },
         subcommands = {AccessCommand.Close.class, AccessCommand.Open.class, AccessCommand.Show.class})

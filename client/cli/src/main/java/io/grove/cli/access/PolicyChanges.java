@@ -34,7 +34,7 @@ final class PolicyChanges {
         if (isDryRun) {
             steps = withoutHiddenHashes(steps, output);
         } else if (steps.stream().anyMatch(PolicyChanges::isOfHiddenHash)) {
-            throw new GroveException(Reason.NO_AUTH, "changing the policy needs ADMIN on /zookeeper");
+            throw new GroveException(Reason.NO_AUTH, "changing the policy needs an administrator");
         }
         if (steps.size() > EDITS_MAX) {
             throw new GroveException(

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "role",
         description = {
-            "Manages roles with their grants, duties and members. Changes require ADMIN on /zookeeper.",
+            "Manages roles with their grants, duties and members. Changes require an administrator.",
             "A tenant's owners can manage the roles named TENANT.* that grant nothing outside the tenant's root.",
             "Grants apply at and below closed paths ('grove access close'). They never override an ACL."
         },

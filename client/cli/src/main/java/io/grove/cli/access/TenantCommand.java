@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 /** {@code grove tenant}: closed paths with owners and limits. */
 @Command(
         name = "tenant",
-        description = "Manages tenants: closed subtrees with owners and limits. Changes require ADMIN on /zookeeper.",
+        description = "Manages tenants: closed subtrees with owners and limits. Changes require an administrator.",
         subcommands = {
             TenantChange.Add.class,
             TenantChange.Change.class,

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 /** {@code grove user}: users and their secrets. */
 @Command(
         name = "user",
-        description = "Manages users and their secrets. Changes require ADMIN on /zookeeper.",
+        description = "Manages users and their secrets. Changes require an administrator.",
         subcommands = {
             UserCommand.Add.class,
             UserCommand.Ls.class,

@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Prints the audit log of all members. It records changes, rejected requests, logins and administration.",
             "The newest record comes last. Exit code 5: a member did not answer, so its records are missing.",
-            "Requires ADMIN on /zookeeper or the observe duty. A tenant's owner sees only that tenant's records."
+            "Requires an administrator or the observe duty. A tenant's owner sees only that tenant's records."
         })
 public final class AuditCommand extends ConnectedCommand {
     private static final long PAUSE_MS = 1_000;

@@ -23,8 +23,7 @@ import picocli.CommandLine.Parameters;
 /** {@code grove members}: lists and changes the members of the ensemble. */
 @Command(
         name = "members",
-        description =
-                "Lists and changes the ensemble's members. Changes require ADMIN on /zookeeper or the members duty.",
+        description = "Lists and changes the ensemble's members. Changes require an administrator or the members duty.",
         subcommands = {
             MembersCommand.Ls.class,
             MembersCommand.Add.class,

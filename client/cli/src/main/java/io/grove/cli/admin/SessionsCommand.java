@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
 /** {@code grove sessions}: lists and closes the sessions of clients, for administrators. */
 @Command(
         name = "sessions",
-        description = "Lists and kills client sessions. Requires ADMIN on /zookeeper, or the observe duty to list and"
+        description = "Lists and kills client sessions. Requires an administrator, or the observe duty to list and"
                 + " the sessions duty to kill. A tenant's owner can list that tenant's sessions.",
         subcommands = {SessionsCommand.Ls.class, SessionsCommand.Ephemerals.class, SessionsCommand.Kill.class})
 public final class SessionsCommand {

@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
             "Prints the busiest clients, paths and operations.",
             "The rates cover the last one to two minutes on all members. In a terminal, the output is refreshed every"
                     + " two seconds until Ctrl-C. Exit code 5 means that a member did not respond.",
-            "Requires ADMIN on /zookeeper or the observe duty. A tenant's owner sees only that tenant's load."
+            "Requires an administrator or the observe duty. A tenant's owner sees only that tenant's load."
         })
 public final class TopCommand extends ConnectedCommand {
     private static final long PAUSE_MS = 2_000;

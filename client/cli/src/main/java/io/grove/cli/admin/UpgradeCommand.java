@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 /** {@code grove upgrade}: completes a rolling upgrade, for administrators. */
 @Command(
         name = "upgrade",
-        description = "Finishes a rolling upgrade. Requires ADMIN on /zookeeper or the members duty.",
+        description = "Finishes a rolling upgrade. Requires an administrator or the members duty.",
         subcommands = UpgradeCommand.Finish.class)
 public final class UpgradeCommand {
     private UpgradeCommand() {}

@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Writes a backup of the whole ensemble at one zxid, without blocking writes.",
             "The file appears once it is complete and synced. 'grove snapshot verify' checks it.",
-            "The setting restore.file restores it. Requires ADMIN on /zookeeper or the backup duty.",
+            "The setting restore.file restores it. Requires an administrator or the backup duty.",
             "With --data, it reads a stopped member's data directory, including the log, and needs no ensemble.",
             "With --at, it backs up a past state. --follow writes a continuous backup, and --from reads one."
         })

@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
         name = "history",
         description = {
             "Shows and restores earlier versions of znodes. By default, members keep one day of history.",
-            "Requires ADMIN on /zookeeper or the backup duty, and as much memory as a member.",
+            "Requires an administrator or the backup duty, and as much memory as a member.",
             "A tenant's owner needs neither for that tenant's subtree. While no administrator is named, every client"
                     + " can read the history of the znodes that it may read."
         },
@@ -227,7 +227,7 @@ public final class HistoryCommand {
             name = "purge",
             description = {
                 "Erases deleted and overwritten data, such as a leaked secret, from all members.",
-                "All history is lost, and the leader changes once. Requires ADMIN on /zookeeper or the members duty."
+                "All history is lost, and the leader changes once. Requires an administrator or the members duty."
             })
     static final class Purge extends ConnectedCommand {
         @Option(names = "--yes", description = "Confirms that earlier changes can no longer be undone.")

@@ -71,6 +71,7 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
     private final UnaryResponses calls;
     private final AuditSearches searches;
     private final ReadableRecords records;
+    private final ProtectedPast past;
     private final Zones zones;
 
     ClusterGrpcService(
@@ -79,10 +80,12 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
             String version,
             BackupCalls backups,
             ReadableRecords records,
+            ProtectedPast past,
             UnaryResponses calls) {
         this.calls = calls;
         this.backups = backups;
         this.records = records;
+        this.past = past;
         this.services = services;
         this.memberCalls = new MemberCallResponses(services.meters(), services.ticker());
         this.headers = headers;
@@ -334,12 +337,13 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                     return calls.step(timeoutMs -> services.core().pipeline().awaitNewestPolicy(caller, timeoutMs))
                             .thenCompose(synced -> {
                                 require(caller, Duty.MEMBERS, operation, "changing members");
-                                return services.audit()
-                                        .changing(
-                                                caller,
-                                                asked.change(),
-                                                services.members().submit(asked));
-                            });
+                                return past.allow(services.core().state(), caller, "changing members");
+                            })
+                            .thenCompose(_ -> services.audit()
+                                    .changing(
+                                            caller,
+                                            asked.change(),
+                                            services.members().submit(asked)));
                 },
                 translation);
     }

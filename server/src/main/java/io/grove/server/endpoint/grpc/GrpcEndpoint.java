@@ -93,7 +93,8 @@ public final class GrpcEndpoint implements AutoCloseable {
         services.core().observe(sensitivity);
         records = new ReadableRecords(config.ensemble().self().value(), services.core()::state, sensitivity);
         BackupCalls backups = new BackupCalls(services, headers, sensitivity, executor, backupWriter);
-        cluster = new ClusterGrpcService(services, headers, version, backups, records, calls);
+        cluster = new ClusterGrpcService(
+                services, headers, version, backups, records, new ProtectedPast(sensitivity), calls);
         ClientLimits limits = new ClientLimits(config, services.meters());
         limits.report(services.core().pipeline().reserves());
         List<ServerServiceDefinition> own = List.of(

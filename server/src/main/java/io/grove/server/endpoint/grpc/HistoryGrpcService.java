@@ -31,6 +31,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -104,13 +105,17 @@ final class HistoryGrpcService extends HistoryServiceGrpc.HistoryServiceImplBase
     private void readSubtrees(
             ReadHistoryRequest request, Caller caller, FlowControlledStream<ReadHistoryResponse> response) {
         try {
-            subtrees.begin(request, caller, origin(), response)
-                    .orElseThrow(HistoryGrpcService::notPublic)
-                    .join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RejectedException rejected ? rejected : e;
+            await(subtrees.begin(request, caller, origin(), response).orElseThrow(HistoryGrpcService::notPublic));
         } finally {
             response.end();
+        }
+    }
+
+    private static void await(CompletableFuture<?> work) {
+        try {
+            work.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RejectedException rejected ? rejected : e;
         }
     }
 
@@ -156,6 +161,7 @@ final class HistoryGrpcService extends HistoryServiceGrpc.HistoryServiceImplBase
     @Override
     public void purgeHistory(PurgeHistoryRequest request, StreamObserver<PurgeHistoryResponse> observer) {
         calls.run(Operation.PURGE_HISTORY, Duty.MEMBERS, false, observer, (caller, response) -> {
+            await(new ProtectedPast(sensitivity).allow(services.core().state(), caller, "purging it"));
             if (request.getReplaceBackups()) {
                 requireNamedForBackups(caller);
             }

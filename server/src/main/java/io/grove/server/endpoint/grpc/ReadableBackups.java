@@ -35,8 +35,7 @@ record ReadableBackups(HistorySensitivity sensitivity) {
         if (Sensitivity.of(copy.access()) != Sensitivity.PUBLIC) {
             throw denied("the policy has tenants or hashes of passwords", SystemPaths.ZOOKEEPER);
         }
-        // A session may still remember what it read from a protected znode that has since been deleted.
-        return sensitivity.sinceStart() == Sensitivity.PROTECTED_ZNODES ? copy.withoutResults() : copy;
+        return sensitivity.mayRememberProtected(copy) ? copy.withoutResults() : copy;
     }
 
     private static RejectedException denied(String why, ZnodePath path) {

@@ -63,8 +63,10 @@ public final class ReadableRecords {
         }
         ZnodePath known = top.isEmpty() ? ZnodePath.ROOT : new ZnodePath(top);
         return sensitivity.ofAll().thenApply(level -> {
-            if (level == Sensitivity.PROTECTED_ZNODES
-                    && !records.stream().allMatch(record -> isReadable(state, access, known, record))) {
+            // Without a protected znode in the history, only the records that were marked back then need a check.
+            if (!records.stream()
+                    .filter(record -> level == Sensitivity.PROTECTED_ZNODES || record.getProtectedByAcl())
+                    .allMatch(record -> isReadable(state, access, known, record))) {
                 throw denied();
             }
             return result;
@@ -83,7 +85,7 @@ public final class ReadableRecords {
     /**
      * A record shows that a znode has changed, and the names in its path. So the caller needs READ on the znode, and on
      * its ancestors down from the path that the caller already knows. A deleted znode's ACL is unknown, so its parent
-     * decides, which must be the same znode as at the time.
+     * decides. That must be the same znode as at the time, and must not be public if the deleted znode was protected.
      */
     private static boolean isReadable(
             MachineState state, Access access, ZnodePath known, AuditRecord record, ZnodePath path) {
@@ -96,7 +98,10 @@ public final class ReadableRecords {
                 return false;
             }
             if (child == null) {
-                return i == names.length - 1 || record.getOutcome().equals(ErrorCode.NO_NODE.name());
+                boolean isParent = i == names.length - 1 || record.getOutcome().equals(ErrorCode.NO_NODE.name());
+                return isParent
+                        && !(record.getProtectedByAcl()
+                                && state.accessOf(Caller.ANONYMOUS).may(Permission.READ, at, znode.acl()));
             }
             znode = child;
             at = at.child(names[i]);

@@ -64,7 +64,8 @@ final class SetupMapping {
     private static boolean administers(MachineState state, Identity named) {
         String id = named.scheme().equals(Identity.IP) ? named.id().replaceFirst("/.*", "") : named.id();
         Caller caller = Caller.ANONYMOUS.with(new Identity(named.scheme(), id));
-        return Stream.of(Duty.values()).anyMatch(duty -> state.accessOf(caller).has(duty, state.tree()));
+        return Stream.of(Duty.values())
+                .anyMatch(duty -> state.accessOf(caller).lackingInLog(duty, state.tree()) == null);
     }
 
     /**

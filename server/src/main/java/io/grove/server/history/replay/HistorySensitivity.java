@@ -2,6 +2,7 @@ package io.grove.server.history.replay;
 
 import io.grove.codec.LogCodec;
 import io.grove.command.CommandEnvelope;
+import io.grove.command.Result;
 import io.grove.history.HistorySink;
 import io.grove.history.KeptHistory;
 import io.grove.history.Mark;
@@ -9,11 +10,14 @@ import io.grove.history.Moment;
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
 import io.grove.server.state.AppliedObserver;
+import io.grove.session.RecordedWrite;
+import io.grove.session.Session;
 import io.grove.snapshot.SnapshotReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
@@ -68,9 +72,30 @@ public final class HistorySensitivity implements AppliedObserver {
         }
     }
 
-    /** The sensitivity of what this member has seen since its start, without reading its files. */
-    public Sensitivity sinceStart() {
-        return seen.get();
+    /**
+     * Whether a session of this state may remember what it read from a protected znode. Such a result can outlive both
+     * the znode and the history, so this is assumed for every value that was read before the member's start.
+     */
+    public boolean mayRememberProtected(MachineState state) {
+        if (seen.get() == Sensitivity.PROTECTED_ZNODES) {
+            return true;
+        }
+        for (Session session : state.sessions()) {
+            for (RecordedWrite write : session.window().recorded().toList()) {
+                if (write.zxid() <= loadedZxid && hasValue(write.result())) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private static boolean hasValue(Result result) {
+        return switch (result) {
+            case Result.Committed(List<Result> parts) -> parts.stream().anyMatch(HistorySensitivity::hasValue);
+            case Result.DataRead _, Result.ChildrenRead _, Result.Added _ -> true;
+            default -> false;
+        };
     }
 
     /** The sensitivity of the whole history. A history that cannot be read counts as protected. */

@@ -58,6 +58,22 @@ final class ReplayGuard implements SubtreeWriter.Guard {
         }
     }
 
+    /** An ancestor that still exists is never restored, so the caller does not need it. */
+    @Override
+    public boolean omits(MachineState past, ZnodePath path) {
+        if (query.tenant() != null || query.tops().stream().anyMatch(path::isWithin)) {
+            return false;
+        }
+        MachineState state = present.get();
+        Access access = state.accessOf(query.caller());
+        Znode then = past.tree().find(path);
+        Znode now = state.tree().find(path);
+        return then != null
+                && now != null
+                && now.czxid() == then.czxid()
+                && !(access.isAllowedToCopy(then.acl()) && access.isAllowedToCopy(now.acl()));
+    }
+
     private boolean wasRestricted(ZnodePath path, Access access) throws IOException {
         if (restricted == null) {
             Set<ZnodePath> found = new HashSet<>();

@@ -35,7 +35,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Feeds a replay with what a {@link SubtreeWriter} has written. Znodes above a tenant are empty placeholders. */
+/** Feeds a replay with what a {@link SubtreeWriter} has written. The ancestors that it omits are empty placeholders. */
 public final class SubtreeReader {
     private final DataInputStream in;
     private final Replay replay;

@@ -47,6 +47,11 @@ final class SubtreeWriter {
     interface Guard {
         /** Throws if the stream's reader may not read this znode of this state. */
         void require(MachineState state, ZnodePath path, Znode znode) throws IOException;
+
+        /** Whether a path is an ancestor of the subtrees that is left out, because the reader may not have it. */
+        default boolean omits(MachineState state, ZnodePath path) {
+            return false;
+        }
     }
 
     SubtreeWriter(OutputStream out, SubtreeReplay.Query query, Guard guard) {
@@ -63,6 +68,7 @@ final class SubtreeWriter {
             for (ZnodePath path = top; !path.equals(query.root()); path = path.parent()) {
                 ancestors.addFirst(path.parent());
             }
+            ancestors.removeIf(path -> guard.omits(state, path));
             for (ZnodePath path : ancestors) {
                 put(state, path, state.tree().find(path));
             }
@@ -99,7 +105,7 @@ final class SubtreeWriter {
                 touched.add(event.path().parent());
             }
         }
-        touched.removeIf(path -> !query.includes(path));
+        touched.removeIf(path -> !query.includes(path) || guard.omits(before, path) || guard.omits(next, path));
         if (touched.isEmpty() && !setsQuota(applied)) {
             return;
         }

@@ -53,6 +53,7 @@ import io.grove.server.testing.LocalIssuer;
 import io.grove.server.testing.StreamClient;
 import io.grove.server.testing.TestEnsemble;
 import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Server;
@@ -66,7 +67,9 @@ import io.grpc.stub.StreamObserver;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -96,6 +99,7 @@ class EveryErrorTest {
                 directory,
                 1,
                 "--jwt.issuers.file=" + issuer.writeIssuersFile(isolatedDirectory),
+                "--super.digest=root:J1scEM42CKaLPP5+ElgpgGsuONg=",
                 "--data.bytes.max=1KiB",
                 "--session.ephemerals.max=1",
                 "--watches.max=1",
@@ -189,7 +193,7 @@ class EveryErrorTest {
      */
     private static ErrorReason whileAnotherIsAdded() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            var _ = ClusterServiceGrpc.newFutureStub(channel())
+            var _ = ClusterServiceGrpc.newFutureStub(asOperator())
                     .addMember(request("127.0.0.1:" + silent.getLocalPort()));
             // The first change is in progress once the leader has connected; before that, a second change could
             // overtake it.
@@ -219,7 +223,16 @@ class EveryErrorTest {
     }
 
     private static ClusterServiceGrpc.ClusterServiceBlockingStub cluster() {
-        return ClusterServiceGrpc.newBlockingStub(channel());
+        return ClusterServiceGrpc.newBlockingStub(asOperator());
+    }
+
+    /** One case sets an ACL, after which only an operator may change the members. */
+    private static Channel asOperator() {
+        Metadata headers = new Metadata();
+        headers.put(
+                Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER),
+                "Basic " + Base64.getEncoder().encodeToString("root:secret".getBytes(StandardCharsets.UTF_8)));
+        return ClientInterceptors.intercept(channel(), MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 
     private static ErrorReason notEmpty(String path) {
@@ -249,10 +262,7 @@ class EveryErrorTest {
                 .setPath(path)
                 .setAcl(Acl.newBuilder().addEntries(read))
                 .build());
-        ErrorReason reason = rejection(() -> set(path, 0, ""));
-        // While an ACL restricts anything, the other cases could not change the members.
-        var _ = tree().delete(DeleteRequest.newBuilder().setPath(path).build());
-        return reason;
+        return rejection(() -> set(path, 0, ""));
     }
 
     private static Request.Builder operationOfANewerProtocol() {

@@ -128,6 +128,7 @@ final class SimEndpoint {
                         "0",
                         new BackupCalls(services, headers, sensitivity, member.time(), member.time()),
                         new ReadableRecords("m1", services.core()::state, sensitivity),
+                        new ProtectedPast(sensitivity),
                         calls));
         methods = all.flatMap(service -> service.bindService().getMethods().stream())
                 .sorted((one, other) -> name(one).compareTo(name(other)))

@@ -3,12 +3,25 @@ package io.grove.deploy.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.grove.Grove;
+import io.grove.api.internal.net.FreePorts;
+import io.grove.client.ClientConfig;
+import io.grove.client.DeleteOptions;
+import io.grove.client.GroveClient;
+import io.grove.client.Operation;
+import io.grove.client.Read;
 import io.grove.deploy.cli.Commands.Outcome;
+import io.grove.machine.MachineState;
+import io.grove.server.history.StoredReads;
 import io.grove.server.testing.TestEnsemble;
+import io.grove.snapshot.SnapshotReader;
+import io.grove.tree.SessionId;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -156,7 +169,77 @@ class OperatorTest {
         assertDenied(anonymous.run("backup", file("then.grove"), "--at", zxid), "operator.auth");
         await().atMost(TestEnsemble.LONG)
                 .untilAsserted(() -> assertDenied(anonymous.run("audit", "/late"), "operator.auth"));
+        assertDenied(anonymous.run("members", "add", "127.0.0.1:" + FreePorts.next()), "operator.auth");
+        assertDenied(anonymous.run("history", "purge", "--yes"), "operator.auth");
         anonymous.ok("backup", file(System.nanoTime() + ".grove"));
+    }
+
+    @Test
+    void theAuditLogRemembersThatADeletedZnodeWasProtected() throws Exception {
+        try (TestEnsemble ensemble = TestEnsemble.start(directory.resolve("members"), 1)) {
+            Commands anonymous = at(ensemble, "m1");
+            Commands operator = anonymous.with("--auth-file=" + ensemble.operatorFile("m1"));
+            operator.ok("create", "/gone", "--acl=ip:192.0.2.1:rwcda");
+            operator.ok("rm", "/gone");
+            operator.ok("history", "purge", "--yes");
+            restartFromSnapshot(ensemble);
+
+            assertDenied(anonymous.run("audit", "/gone"), "operator.auth");
+        }
+    }
+
+    @Test
+    void aBackupOmitsWhatASessionHasReadFromADeletedZnode() throws Exception {
+        try (TestEnsemble ensemble = TestEnsemble.start(directory.resolve("members"), 1)) {
+            ClientConfig config = ClientConfig.of("127.0.0.1:" + ensemble.clientPort("m1"))
+                    .withSessionTimeout(Duration.ofSeconds(40));
+            Commands anonymous = at(ensemble, "m1");
+            anonymous.ok("create", "/private", SECRET, "--acl=ip:127.0.0.1:rwcda");
+            try (GroveClient reader = Grove.connect(config)) {
+                reader.blocking()
+                        .commit(List.of(
+                                Operation.read(Read.get("/private")),
+                                Operation.delete("/private", DeleteOptions.any())));
+                restartFromSnapshot(ensemble);
+
+                anonymous.ok("backup", file("anonymous.grove"));
+                anonymous.ok("backup", file("operator.grove"), "--auth-file=" + ensemble.operatorFile("m1"));
+            }
+            assertThat(storedValues("operator.grove")).isNotEmpty();
+            assertThat(storedValues("anonymous.grove")).isEmpty();
+        }
+    }
+
+    private List<SessionId> storedValues(String backup) throws Exception {
+        try (InputStream in = Files.newInputStream(directory.resolve(backup))) {
+            MachineState state = SnapshotReader.read(in);
+            return StoredReads.outdatedIn(state).sessionsIn(state);
+        }
+    }
+
+    @Test
+    void aStrangerNeitherLimitsProtectedZnodesNorLosesTheOpenOnesBelowThem() throws Exception {
+        try (TestEnsemble ensemble = TestEnsemble.start(directory.resolve("members"), 1)) {
+            Commands anonymous = at(ensemble, "m1");
+            Commands ann = anonymous.with("--auth=digest:ann:password");
+            ann.ok("create", "/team", SECRET, OWN_ACL);
+            ann.ok("create", "/team/open", "blue");
+            String then = zxid(ensemble);
+            ann.ok("set", "/team", SECRET + "-2");
+            anonymous.ok("set", "/team/open", "green");
+
+            for (String path : List.of("/", "/team", "/team/future")) {
+                assertDenied(anonymous.run("quota", "set", path, "--bytes=1"), "operator.auth");
+            }
+            assertDenied(ann.run("acl", "set", "/zookeeper/quota", "auth::rwcda"), "operator.auth");
+            ann.ok("quota", "set", "/team", "--count=100");
+            anonymous.ok("quota", "set", "/team/open", "--count=100");
+            assertThat(anonymous.ok("history", "list", "/team/open"))
+                    .contains("blue", "green")
+                    .doesNotContain(SECRET);
+            anonymous.ok("history", "restore", "/team/open", "--at", then, "--overwrite", "--yes");
+            assertThat(anonymous.ok("get", "/team/open")).contains("blue");
+        }
     }
 
     @Test

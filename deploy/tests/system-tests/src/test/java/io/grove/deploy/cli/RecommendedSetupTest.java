@@ -48,9 +48,9 @@ class RecommendedSetupTest {
         assertThat(grove(List.of(), "ls", "/")).as("without credentials").isNotZero();
         assertThat(err).contains("AUTH_FAILED");
 
-        assertUnmet(certificate("admin"), "every authenticated client has administrative rights");
+        assertUnmet(certificate("admin"), "no administrator is named");
         assertUnmet(List.of(), "GroveNotChecked");
-        assertThat(out).doesNotContain("administrative rights");
+        assertThat(out).doesNotContain("GroveOpenAdministration");
 
         administer("apply", "-f", file("policy.yaml"));
         administer("tenant", "add", "billing", "--owner=user:billing", "--bytes=1MiB", "--folder=" + directory);

@@ -68,6 +68,7 @@ public final class AuditMapping {
                 .setClientName(client.name())
                 .setByService(client.isService())
                 .addAllTenants(record.tenants())
+                .setProtectedByAcl(record.isProtected())
                 .setDetail(record.detail());
         client.users()
                 .forEach(user -> message.addIdentities(
