@@ -326,8 +326,7 @@ public final class Access {
     }
 
     /** Why the caller may not set every quota; null if the caller may. */
-    @Nullable
-    Denial quotasDenial(ZnodeTree tree) {
+    @Nullable Denial quotasDenial(ZnodeTree tree) {
         Denial denial = setsOnlyOwnQuotas(tree) ? lacking(Duty.QUOTAS, tree) : quotaDenial(ZnodePath.ROOT, tree);
         return denial != null || closedAbove(ZnodePath.ROOT) != null ? denial : openQuotaDenial(tree);
     }
@@ -368,8 +367,7 @@ public final class Access {
      * The caller's role whose grant of this permission is closest to the root, at or above a path; null if there is
      * none.
      */
-    @Nullable
-    String grantingRole(Permission permission, ZnodePath path) {
+    @Nullable String grantingRole(Permission permission, ZnodePath path) {
         for (Node node = table.index().root(); node != null; node = node.towards(path.value())) {
             int role = firstRole(node.grants(), permission.bit());
             if (role >= 0) {
@@ -380,8 +378,7 @@ public final class Access {
     }
 
     /** The highest closed path at or above a path; null if there is none. */
-    @Nullable
-    ZnodePath closedAbove(ZnodePath path) {
+    @Nullable ZnodePath closedAbove(ZnodePath path) {
         for (Node node = table.index().root(); node != null; node = node.towards(path.value())) {
             if (isClosed(node)) {
                 return node.path();

@@ -24,8 +24,7 @@ public final class Dispatch {
             return handler.feature(command);
         }
 
-        @Nullable
-        Denial denial(Access access) {
+        @Nullable Denial denial(Access access) {
             return handler.denial(access, command);
         }
 

@@ -63,8 +63,7 @@ final class AuditJson {
         private List<String> tenants = List.of();
         private boolean isProtected;
 
-        @Nullable
-        AuditRecord read(JsonReader json) throws IOException {
+        @Nullable AuditRecord read(JsonReader json) throws IOException {
             json.beginObject();
             while (json.hasNext()) {
                 field(json.nextName(), json);

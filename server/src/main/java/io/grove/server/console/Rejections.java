@@ -127,8 +127,7 @@ final class Rejections {
     }
 
     /** Parses the {@code path} parameter. If it is invalid, sends a rejection to the receiver and returns null. */
-    @Nullable
-    ZnodePath path(Visit visit, Consumer<HttpReply> receiver) {
+    @Nullable ZnodePath path(Visit visit, Consumer<HttpReply> receiver) {
         try {
             return new ZnodePath(visit.parameter("path", "/"));
         } catch (IllegalArgumentException e) {

@@ -145,8 +145,7 @@ final class ClientSessions {
     }
 
     /** A random password for a moved session that still has ZooKeeper's password; null for any other session. */
-    @Nullable
-    PasswordOffer passwordOffer(MachineState root, Session session) {
+    @Nullable PasswordOffer passwordOffer(MachineState root, Session session) {
         return PasswordOffer.isDue(root, session)
                 ? new PasswordOffer(state, internal, ticker, session, secrets.next())
                 : null;

@@ -247,8 +247,7 @@ public final class Credentials {
      * Rejects a change after which this member would reject the administrator who makes it. The state machine finds all
      * other lockouts, but does not know the settings of members.
      */
-    @Nullable
-    Rejection rejectionOfLockout(Caller caller, List<AccessEdit> edits) {
+    @Nullable Rejection rejectionOfLockout(Caller caller, List<AccessEdit> edits) {
         MachineState root = state.current();
         if (!isRequired
                 || !isUnauthenticated(caller, AccessTable.EMPTY)

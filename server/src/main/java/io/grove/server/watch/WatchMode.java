@@ -29,8 +29,7 @@ public enum WatchMode {
      * @param seenZxid the client has seen all events up to this zxid
      * @return null when the watch has missed nothing
      */
-    @Nullable
-    WatchEventType missed(@Nullable Znode znode, long seenZxid) {
+    @Nullable WatchEventType missed(@Nullable Znode znode, long seenZxid) {
         if (this == ONE_SHOT_EXISTS) {
             return znode == null ? null : WatchEventType.NODE_CREATED;
         }

@@ -47,8 +47,7 @@ public final class Password {
         return new Password(origin, text, "");
     }
 
-    @Nullable
-    Path file() {
+    @Nullable Path file() {
         return file;
     }
 

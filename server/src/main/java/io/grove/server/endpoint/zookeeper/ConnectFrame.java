@@ -72,8 +72,7 @@ record ConnectFrame(ConnectRequest request, boolean hasReadOnly) {
     }
 
     /** The session to attach to, null for a new one. */
-    @Nullable
-    Credential session() {
+    @Nullable Credential session() {
         return request.getSessionId() == 0
                 ? null
                 : new Credential(new SessionId(request.getSessionId()), password(request));
