@@ -125,7 +125,7 @@ final class UnaryWrites {
             return steps.completedWith(ContactMonitor.BEHIND);
         }
         Function<MachineState, Reply.@Nullable Rejection> gated =
-                root -> gate.rejection(root, client.caller(), command);
+                root -> isRepeat(root, write) ? null : gate.rejection(root, client.caller(), command);
         MachineState current = state.current();
         if (gated.apply(current) == null && !Denials.isLikely(current, client.caller(), command)) {
             return route.send(command, null);
@@ -145,6 +145,12 @@ final class UnaryWrites {
                 bill, client, bytes, () -> steps.afterCheck(steps.ordinary(client, bytes), timeoutMs, gated, tried));
         steps.giveUpAfter(timeoutMs, future, () -> OUTCOME_UNKNOWN);
         return future;
+    }
+
+    /** A numbered write that is already applied gets its first result, even if the caller may no longer make it. */
+    private static boolean isRepeat(MachineState root, Request.Write write) {
+        Credential owner = write.owner();
+        return owner != null && write.number() > 0 && root.sessions().hasApplied(owner.sessionId(), write.number());
     }
 
     private Caller loggedCaller(UnaryClient client) {
