@@ -2,15 +2,19 @@ package grovetest
 
 import (
 	"context"
+	"encoding/base64"
 	"errors"
 	"fmt"
 	"os"
+	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/credentials/insecure"
+	"google.golang.org/grpc/metadata"
 	"google.golang.org/grpc/status"
 
 	grove "grove/client/go"
@@ -43,7 +47,7 @@ func (e *Ensemble) Expire(t testing.TB, client *grove.Client) {
 }
 
 // ExpireSession ends a session by its id, such as that of another process, and deletes its ephemerals. Like the other
-// faults, it needs members that accept administration without TLS and without a credential, as they do by default.
+// faults, it needs members that accept calls without TLS, as they do by default.
 func (e *Ensemble) ExpireSession(t testing.TB, session int64) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), limit)
@@ -52,8 +56,9 @@ func (e *Ensemble) ExpireSession(t testing.TB, session int64) {
 		leader, err := e.Leader(ctx)
 		if err == nil {
 			request := &grovev1.KillSessionRequest{SessionId: session}
+			asOperator := metadata.AppendToOutgoingContext(ctx, "authorization", e.operator(t, leader))
 			err = leader.call(func(connection *grpc.ClientConn) error {
-				_, err := grovev1.NewSessionServiceClient(connection).KillSession(ctx, request)
+				_, err := grovev1.NewSessionServiceClient(connection).KillSession(asOperator, request)
 				return err
 			})
 		}
@@ -65,6 +70,17 @@ func (e *Ensemble) ExpireSession(t testing.TB, session int64) {
 		}
 		time.Sleep(pollInterval)
 	}
+}
+
+// operator returns the authorization header of a member's operator, who may end sessions even if a test uses ACLs.
+func (e *Ensemble) operator(t testing.TB, member Member) string {
+	t.Helper()
+	line, err := os.ReadFile(filepath.Join(e.Data, member.ID, "data", "operator.auth"))
+	if err != nil {
+		t.Fatal("grovetest:", err)
+	}
+	credential := strings.TrimPrefix(strings.TrimSpace(string(line)), "digest:")
+	return "Basic " + base64.StdEncoding.EncodeToString([]byte(credential))
 }
 
 // Leader waits until a majority of the members name the same leader: a member that was paused may still name itself.

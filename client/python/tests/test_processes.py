@@ -72,11 +72,12 @@ async def test_the_service_outlasts_the_leader_and_its_session() -> None:
         assert await kill.wait() == 0
         assert [ask(url)["visits"] for url in urls] == [3, 4]
 
-        alive = next(f"127.0.0.1:{member['client']}" for member in ensemble.members if is_alive(member["pid"]))
+        alive = next(member for member in ensemble.members if is_alive(member["pid"]))
+        address, data = f"127.0.0.1:{alive['client']}", ensemble.directory / alive["id"] / "data"
         async with ensemble.client() as client, client.watch("/service/instances", recursive=True) as changes:
             instances = await client.list_children("/service/instances")
             for instance in instances:
-                await _expire(alive, instance.stat.ephemeral_owner)
+                await _expire(address, data, instance.stat.ephemeral_owner)
             await client.create("/service/configuration/greeting", b"hi", parents=grove.CreateParents.PERSISTENT)
             assert sorted([(await changes.next()).type.name for _ in range(4)]) == ["CREATED"] * 2 + ["DELETED"] * 2
         tokens = [ask(f"{url}/report", b"")["token"] for url in urls]

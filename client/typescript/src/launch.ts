@@ -1,5 +1,5 @@
 import { spawn } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -62,11 +62,17 @@ export async function launch(launcher: string, options: readonly string[]): Prom
   }
 }
 
-/** Ends a session, at a member that has neither TLS nor access control. */
-export async function killSession(address: string, sessionId: bigint): Promise<void> {
+/** Ends a session, at a member without TLS. It acts as the operator, who may do so even if a test uses ACLs. */
+export async function killSession(
+  { data }: Description,
+  { id, address }: { readonly id: string; readonly address: string },
+  sessionId: bigint,
+): Promise<void> {
+  const line = readFileSync(join(data, id, "data", "operator.auth"), "utf8");
+  const authorization = `Basic ${btoa(line.trim().replace(/^digest:/, ""))}`;
   const response = await fetch(`http://${address}/grove.v1.SessionService/KillSession`, {
     method: "POST",
-    headers: { "content-type": "application/json" },
+    headers: { "content-type": "application/json", authorization },
     body: JSON.stringify({ sessionId: String(sessionId) }),
     signal: AbortSignal.timeout(STOP_LIMIT_MS),
   });

@@ -89,16 +89,17 @@ class Fixture {
    */
   async expire(session: Client | bigint): Promise<void> {
     checkCall("expire", arguments, { session: SESSION });
-    const { servers } = await this.#start();
+    const ensemble = await this.#start();
+    const member = { id: "m1", address: ensemble.servers };
     if (typeof session === "bigint") {
-      return killSession(servers, session);
+      return killSession(ensemble, member, session);
     }
     let forget = (): void => undefined;
     const noticed = new Promise<void>((resolve) => {
       forget = session.onState((state) => (state === "expired" ? resolve() : undefined));
     });
     try {
-      await killSession(servers, session.sessionId);
+      await killSession(ensemble, member, session.sessionId);
       const timeoutError = (): Error =>
         new RequestTimeoutError("the client did not notice that its session expired", "REQUEST_TIMEOUT");
       await waitFor(noticed, EXPIRY_LIMIT_MS, timeoutError, undefined);

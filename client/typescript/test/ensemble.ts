@@ -38,7 +38,7 @@ export function client(options: ClientOptions = {}): Promise<Client> {
 
 /** Ends a session as its timeout would. */
 export async function expire(sessionId: bigint): Promise<void> {
-  await killSession((await leaderOf(description())).address, sessionId);
+  await killSession(description(), await leaderOf(description()), sessionId);
 }
 
 /** Returns a command that kills the leader. */

@@ -30,15 +30,21 @@ function leaderAt(address: string, deadline: number): Promise<string | undefined
   }).finally(() => connection.close());
 }
 
+interface Leader {
+  readonly id: string;
+  readonly address: string;
+  readonly pid: number;
+}
+
 /** Waits until a majority names the same leader: a member that was paused may still name itself. */
-export async function leaderOf({ servers, members }: Description): Promise<{ address: string; pid: number }> {
+export async function leaderOf({ servers, members }: Description): Promise<Leader> {
   const addresses = servers.split(",");
   const deadline = Date.now() + 60_000;
   while (Date.now() < deadline) {
     const named = await Promise.all(addresses.map((address) => leaderAt(address, deadline)));
     for (const [place, { id, pid }] of members.entries()) {
       if (named.filter((leader) => leader === id).length > members.length / 2) {
-        return { address: addresses[place] ?? "", pid };
+        return { id, address: addresses[place] ?? "", pid };
       }
     }
     await pause(10);

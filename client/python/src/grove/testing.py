@@ -1,6 +1,7 @@
 """Real members for an application's tests, from an installed Grove. `grove.pytest_plugin` has fixtures for them."""
 
 import asyncio
+import base64
 import contextlib
 import json
 import os
@@ -39,6 +40,7 @@ class Member:
         self._launcher = str(launcher or os.environ.get("GROVE") or "grove")
         self._options = [f"--set={name}={value}" for name, value in (settings or {}).items()]
         self._resources = contextlib.ExitStack()
+        self._data = Path()
         self.servers = ""
         """The client address."""
 
@@ -60,6 +62,7 @@ class Member:
             if not (line := _run(_first_line(process))):
                 raise RuntimeError(f"the member has not started: {(directory / 'log').read_text(errors='replace')}")
             self.servers = json.loads(line)["servers"]
+            self._data = directory / "data" / "m1" / "data"
             self._resources = resources.pop_all()
         return self
 
@@ -82,7 +85,7 @@ class Member:
         """End a session as its timeout would, and return when its ephemerals are deleted."""
         if not self.servers:
             raise errors.ClosedError("the member is not started", "CLOSED")
-        _run(_expire(self.servers, _arguments.integer("session_id", session_id)))
+        _run(_expire(self.servers, self._data, _arguments.integer("session_id", session_id)))
 
 
 def _run[T](work: Coroutine[Any, Any, T]) -> T:
@@ -100,6 +103,9 @@ async def _first_line(process: subprocess.Popen[bytes]) -> bytes:
     return b""
 
 
-async def _expire(member: str, session_id: int) -> None:
+async def _expire(member: str, data: Path, session_id: int) -> None:
+    """End a session as the member's operator, who may do so even if a test uses ACLs."""
+    credential = (data / "operator.auth").read_bytes().strip().removeprefix(b"digest:")
+    metadata = (("authorization", f"Basic {base64.b64encode(credential).decode()}"),)
     request = session_pb2.KillSessionRequest(session_id=session_id)
-    await Stream(member, None, ()).unary("KillSession", request, _CALL_LIMIT)
+    await Stream(member, None, metadata).unary("KillSession", request, _CALL_LIMIT)
