@@ -97,7 +97,7 @@ class SessionsOfMembersTest {
                 .withLabels(Map.of("zone", "b", "version", "7"))
                 .withSessionTimeout(Duration.ofSeconds(40));
         try (GroveClient client = Grove.connect(named);
-                GroveAdmin admin = Grove.admin(config())) {
+                GroveAdmin admin = Grove.admin(config().withCredentials(List.of(SUPER)))) {
             client.blocking().create("/billing", null, CreateOptions.ephemeral());
             long id = client.session().orElseThrow().id();
 
