@@ -2,6 +2,7 @@ package io.grove.client.fake;
 
 import com.google.protobuf.Any;
 import com.google.rpc.ErrorInfo;
+import io.grove.api.internal.net.FreePorts;
 import io.grove.api.v1.ClusterServiceGrpc;
 import io.grove.api.v1.ConnectRequest;
 import io.grove.api.v1.ConnectResponse;
@@ -78,7 +79,7 @@ public final class FakeGrpcMembers implements AutoCloseable {
         this.credentials = credentials;
         for (int i = 1; i <= count; i++) {
             String id = "m" + i;
-            Server server = start(id, 0);
+            Server server = start(id, FreePorts.next());
             servers.add(server);
             members.add(Member.newBuilder()
                     .setId(id)
