@@ -352,7 +352,7 @@ class PolicyCommandsTest {
         String credential = "digest:ann:" + secret;
         assertRejected(stranger.run("get", "/", "--aut=" + credential), 2, "did you mean '--auth'");
         assertRejected(stranger.run("get", "/", credential), 2, "argument 3 is unexpected");
-        assertRejected(stranger.run("get", "/", "--auth-file", credential), 2, "no such file");
+        assertRejected(stranger.run("get", "/", "--auth-file", credential), 2, "not a credential");
         assertRejected(stranger.run("get", secret, "--json"), 1, "BAD_ARGUMENTS");
         for (String form : List.of("", "ann:", "user:ann:", "digest:")) {
             assertRejected(stranger.run("get", "/", "--auth", form + secret), 2, "digest:NAME:SECRET");
