@@ -111,7 +111,7 @@ class DamagedDirectoryTest {
                 Files.write(file.getKey(), damaged);
                 String outcome = start();
                 outcomes.merge(kind(file.getKey()) + " " + outcome, 1, Integer::sum);
-                assertThat(outcome.equals("started") ? recoveredState() : whole)
+                assertThat(outcome.equals("started") ? ignoringHigherTerm(recoveredState()) : whole)
                         .as("%s byte %s of %s", file.getKey(), at, damaged.length)
                         .isEqualTo(whole);
                 restore(intact);
@@ -126,6 +126,22 @@ class DamagedDirectoryTest {
                         "raft-meta.conf META_DAMAGED",
                         "snapshot started",
                         "grove.memory started");
+    }
+
+    /** A higher term cannot be told from an election just before a crash. It is safe: the member never voted in it. */
+    @Test
+    void memberStartsWithHigherTerm() throws Exception {
+        long higher = term(whole) + 8;
+        Files.writeString(group("current").resolve("raft-meta"), "term=" + higher + "\nvotedFor=n1\n");
+
+        TestMember back = new TestMember(settings);
+        back.node.start();
+        await().atMost(TestGroup.LIMIT).until(back::leads);
+        back.node.close();
+
+        RecoveredState after = recoveredState();
+        assertThat(after.digest()).isEqualTo(whole.digest());
+        assertThat(term(after)).isGreaterThan(higher);
     }
 
     @Test
@@ -212,6 +228,12 @@ class DamagedDirectoryTest {
         assertThat(after.digest()).isEqualTo(whole.digest());
         assertThat(after.members()).isEqualTo(whole.members());
         assertThat(term(after)).isGreaterThan(term(whole) + (1L << 32));
+    }
+
+    private RecoveredState ignoringHigherTerm(RecoveredState state) {
+        return term(state) > term(whole)
+                ? new RecoveredState(state.digest(), whole.vote(), state.lastIndex(), state.members())
+                : state;
     }
 
     private static long term(RecoveredState recoveredState) {
