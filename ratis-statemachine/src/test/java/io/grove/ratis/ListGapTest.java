@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -58,6 +59,7 @@ class ListGapTest {
 
     @AfterEach
     void close() throws IOException {
+        peers.mayContinue.complete(null);
         line.close();
         peers.close();
     }
@@ -202,6 +204,41 @@ class ListGapTest {
         assertThat(voters()).isEqualTo("1 2 3");
         assertThat(peers.division.getRaftLog().contains(TermIndex.valueOf(1, 4)))
                 .isEqualTo(isKept);
+    }
+
+    /** RB-45: Applying a list and installing a snapshot write the same file. */
+    @Test
+    void aSnapshotIsInstalledOnlyAfterTheCommittedListsAreApplied() throws Exception {
+        start("guarded");
+        append(N2, 1, SECOND, entry(1, 2, "1 2 3 4"));
+        commitWithoutApplying(TermIndex.valueOf(1, 2));
+        InstallSnapshotRequestProto request = snapshot(1, TermIndex.valueOf(1, 100), entry(1, 50, "1 4 5"));
+
+        assertThatThrownBy(() -> line.install(request)).hasMessageContaining("still being applied");
+
+        peers.mayContinue.complete(null);
+        await().atMost(TestGroup.LIMIT).until(() -> peers.division.getInfo().getLastAppliedIndex() == 2);
+        install(request);
+        assertThat(voters()).isEqualTo("1 4 5");
+    }
+
+    @Test
+    void unappliedCommandsDoNotDelayASnapshot() throws Exception {
+        start("guarded");
+        commitWithoutApplying(SECOND);
+
+        var reply = line.install(snapshot(1, TermIndex.valueOf(1, 100), entry(1, 50, "1 4 5")));
+
+        assertThat(reply.getResult()).isEqualTo(InstallSnapshotResult.SUCCESS);
+    }
+
+    private void commitWithoutApplying(TermIndex last) throws IOException {
+        peers.mayContinue = new CompletableFuture<>();
+        line.append(peers.append(N2, 1, last, 0).toBuilder()
+                .setLeaderCommit(last.getIndex())
+                .build());
+        await().atMost(TestGroup.LIMIT).until(() -> peers.state.zxid() > 0);
+        assertThat(peers.division.getRaftLog().getLastCommittedIndex()).isEqualTo(last.getIndex());
     }
 
     /** RB-48: A directory in place of the log file makes the truncation fail, which Ratis ignores. */

@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
@@ -73,6 +74,9 @@ final class PlayedPeers implements AppliedListener, AutoCloseable {
     final List<String> failures = new CopyOnWriteArrayList<>();
     final AtomicInteger appendsHeard = new AtomicInteger();
     volatile MachineState state = MachineState.EMPTY;
+
+    /** The apply thread waits for this after each entry with commands. */
+    volatile CompletableFuture<?> mayContinue = CompletableFuture.completedFuture(null);
 
     /** The admission number of n1; see {@link Incarnations}. */
     volatile long admission = Incarnations.UNKNOWN;
@@ -151,6 +155,7 @@ final class PlayedPeers implements AppliedListener, AutoCloseable {
     @Override
     public void applied(List<Applied> commands) {
         state = commands.get(commands.size() - 1).next();
+        mayContinue.join();
     }
 
     @Override

@@ -50,6 +50,9 @@ final class SnapshotReceiver {
         if (last.equals(division.getRaftLog().getTermIndex(last.getIndex()))) {
             commit(division, last, request);
         }
+        if (last.getIndex() > division.getRaftLog().getLastCommittedIndex() && isApplyingLists(division)) {
+            throw new IOException("a member list from the log is still being applied");
+        }
         SnapshotChunkProto part = request.getSnapshotChunk();
         if (part.getRequestIndex() == 0) {
             removeParts(division, part.getRequestId());
@@ -73,6 +76,16 @@ final class SnapshotReceiver {
             isReceiving = false;
             removeParts(division, "");
         }
+    }
+
+    /**
+     * Whether the apply thread may yet write the member list file. An installation writes the same file, and Ratis
+     * shuts down if the two writes overlap (RB-45).
+     */
+    private static boolean isApplyingLists(RaftServer.Division division) {
+        long newestList = division.getRaftConf().getLogEntryIndex();
+        long committed = division.getRaftLog().getLastCommittedIndex();
+        return division.getInfo().getLastAppliedIndex() < Math.min(newestList, committed);
     }
 
     /** Installs the last chunk of a snapshot, and with it the member list. */
