@@ -8,8 +8,13 @@ import io.grove.tree.Znode;
 import java.util.List;
 
 /** Marks the records about znodes that an ACL protects, because the audit log outlives the ACLs. */
-final class ProtectedRecords {
+public final class ProtectedRecords {
     private ProtectedRecords() {}
+
+    /** The record of a request that has changed nothing. */
+    public static AuditRecord marked(AuditRecord record, MachineState state) {
+        return marked(List.of(record), state, state).getFirst();
+    }
 
     /** The records of a command that led from one state to the other. */
     static List<AuditRecord> marked(List<AuditRecord> records, MachineState before, MachineState after) {

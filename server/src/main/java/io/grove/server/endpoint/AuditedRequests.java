@@ -4,6 +4,7 @@ import io.grove.machine.MachineState;
 import io.grove.server.audit.AuditLog;
 import io.grove.server.audit.AuditRecord;
 import io.grove.server.audit.AuditRecord.Client;
+import io.grove.server.audit.ProtectedRecords;
 import io.grove.server.audit.TenantRecords;
 import io.grove.server.members.ChangeRejectedException;
 import io.grove.server.members.MemberChange;
@@ -155,7 +156,7 @@ public final class AuditedRequests {
         MachineState now = state.get();
         AuditRecord record =
                 new AuditRecord(ticker.wallMillis(), now.zxid(), member, client, operation, paths, outcome, detail);
-        log.add(TenantRecords.marked(record, now, client.session()));
+        log.add(TenantRecords.marked(ProtectedRecords.marked(record, now), now, client.session()));
     }
 
     /** Records the outcome of a membership change. Returns a future of the change's result. */
