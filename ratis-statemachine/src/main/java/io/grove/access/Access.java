@@ -317,11 +317,11 @@ public final class Access {
 
     /**
      * Whether the caller's right to set quotas rests only on the open ACL of {@code /zookeeper/quota}, although ACLs
-     * protect some znodes and no administrator is named. Such a caller may limit only the znodes that it administers.
+     * protect some znodes. Such a caller may limit only the znodes that it administers.
      */
     public boolean setsOnlyOwnQuotas(ZnodeTree tree) {
-        return hasAdminPermission(tree)
-                && !has(Duty.QUOTAS, tree)
+        return tree.isProtected()
+                && !isNamedFor(Duty.QUOTAS, tree)
                 && Access.of(table, Caller.ANONYMOUS).may(Permission.ADMIN, SystemPaths.QUOTA, tree);
     }
 

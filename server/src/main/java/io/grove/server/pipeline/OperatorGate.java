@@ -40,7 +40,9 @@ record OperatorGate(Optional<Identity> firstAdministrator) {
             when set.path().equals(SystemPaths.QUOTA)
                     && namesAdministrators(set.acl())
                     && state.accessOf(Caller.ANONYMOUS).may(Permission.ADMIN, SystemPaths.QUOTA, state.tree()) ->
-                namingDenial(state, caller, "restricting " + SystemPaths.QUOTA);
+                state.hasAdministrators()
+                        ? state.accessOf(caller).lacking(Duty.QUOTAS, state.tree())
+                        : namingDenial(state, caller, "restricting " + SystemPaths.QUOTA);
             case Command.SetQuota set -> quotaDenial(state, caller, set.path());
             case Command.Move move
             when move.edits().stream().anyMatch(OperatorGate::namesAdministrators) ->
@@ -53,6 +55,15 @@ record OperatorGate(Optional<Identity> firstAdministrator) {
             default -> null;
         };
         return denial == null ? null : Reply.Rejection.of(denial, SystemPaths.ZOOKEEPER);
+    }
+
+    /** Whether an ACL that a lagging member has not applied yet may forbid the command. */
+    static boolean needsCurrentState(Caller caller, Command command) {
+        return switch (command) {
+            case Command.SetQuota _, Command.RaiseFeatureLevel _ -> !caller.isSuper();
+            case Command.CloseSession close -> close.reason() == Command.CloseReason.KILLED && !caller.isSuper();
+            default -> false;
+        };
     }
 
     private static boolean namesAdministrators(MoveEdit edit) {
@@ -83,9 +94,7 @@ record OperatorGate(Optional<Identity> firstAdministrator) {
                 ? access.isAllowedByAcl(
                         Permission.ADMIN, nearestAncestor(tree, path).acl())
                 : administersAll(access, tree.walk(path));
-        return isAllowed
-                ? null
-                : Administrators.operatorNeeded("a quota that may limit other clients' protected znodes");
+        return isAllowed ? null : access.lacking(Duty.QUOTAS, tree);
     }
 
     private static Znode nearestAncestor(ZnodeTree tree, ZnodePath path) {

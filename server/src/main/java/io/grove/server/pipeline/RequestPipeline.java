@@ -306,15 +306,12 @@ public final class RequestPipeline {
     }
 
     /**
-     * Waits until this member has caught up, if there may be a policy; responds with {@link Reply.Synced}. Completes
-     * like {@link #submitUnary}. A membership change is not a state machine command, so the member that receives it
-     * checks the caller's duty.
+     * Waits until this member has the newest policy and ACLs; responds with {@link Reply.Synced}. Completes like
+     * {@link #submitUnary}. A membership change is not a state machine command, so the member that receives it checks
+     * the caller's duty.
      */
     public CompletableFuture<ServerResponse> awaitNewestPolicy(Caller caller, long timeoutMs) {
-        return state.current().access().version() == 0 && heartbeats.contact().staleMs() >= 0
-                ? CompletableFuture.completedFuture(
-                        ServerResponse.at(state.current().zxid(), new Reply.Synced()))
-                : submitUnary(new Request.Sync(), caller, timeoutMs);
+        return submitUnary(new Request.Sync(), caller, timeoutMs);
     }
 
     /**

@@ -127,7 +127,9 @@ final class UnaryWrites {
         Function<MachineState, Reply.@Nullable Rejection> gated =
                 root -> isRepeat(root, write) ? null : gate.rejection(root, client.caller(), command);
         MachineState current = state.current();
-        if (gated.apply(current) == null && !Denials.isLikely(current, client.caller(), command)) {
+        if (!OperatorGate.needsCurrentState(client.caller(), command)
+                && gated.apply(current) == null
+                && !Denials.isLikely(current, client.caller(), command)) {
             return route.send(command, null);
         }
         Supplier<CompletableFuture<ServerResponse>> tried = () -> {

@@ -28,6 +28,7 @@ import io.grove.tree.Acl;
 import io.grove.tree.Caller;
 import io.grove.tree.Identity;
 import io.grove.tree.Permission;
+import io.grove.tree.Quota;
 import io.grove.tree.SessionId;
 import io.grove.tree.SystemPaths;
 import io.grove.tree.ZnodePath;
@@ -215,6 +216,25 @@ class StaleMemberTest {
         long zxid = ensemble.oracle.zxid();
         catchUp();
 
+        assertThat(synced).isCompletedWithValueMatching(response -> !response.isRejected() && response.zxid() >= zxid);
+    }
+
+    @Test
+    void aStaleMemberDoesNotAssumeThatNoZnodeIsProtected() {
+        ensemble.log.cut(stale.id());
+        write(States.create(CLOSED.value(), null));
+        write(new Command.SetAcl(CLOSED, Acl.WORLD_READ, OptionalLong.empty()));
+        long zxid = ensemble.oracle.zxid();
+        RequestPipeline pipeline = stale.core().pipeline();
+        Command limit = new Command.SetQuota(CLOSED, Quota.NONE);
+
+        var killed = pipeline.killSession(new SessionId(1L << 40), Caller.ANONYMOUS, 2_000);
+        var limited = pipeline.submitUnary(new Request.Write(limit, null), Caller.ANONYMOUS, 2_000);
+        var synced = pipeline.awaitNewestPolicy(Caller.ANONYMOUS, 2_000);
+        catchUp();
+
+        assertThat(List.of(reply(killed), reply(limited)))
+                .allSatisfy(reply -> assertThat(reply.toString()).contains("operator.auth"));
         assertThat(synced).isCompletedWithValueMatching(response -> !response.isRejected() && response.zxid() >= zxid);
     }
 

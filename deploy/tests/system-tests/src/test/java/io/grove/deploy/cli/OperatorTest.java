@@ -8,6 +8,7 @@ import io.grove.api.internal.net.FreePorts;
 import io.grove.client.ClientConfig;
 import io.grove.client.DeleteOptions;
 import io.grove.client.GroveClient;
+import io.grove.client.Identity;
 import io.grove.client.Operation;
 import io.grove.client.Read;
 import io.grove.deploy.cli.Commands.Outcome;
@@ -180,11 +181,13 @@ class OperatorTest {
             Commands anonymous = at(ensemble, "m1");
             Commands operator = anonymous.with("--auth-file=" + ensemble.operatorFile("m1"));
             operator.ok("create", "/gone", "--acl=ip:192.0.2.1:rwcda");
+            assertDenied(anonymous.run("get", "/gone"), "NO_AUTH");
             operator.ok("rm", "/gone");
             operator.ok("history", "purge", "--yes");
             restartFromSnapshot(ensemble);
 
             assertDenied(anonymous.run("audit", "/gone"), "operator.auth");
+            assertDenied(anonymous.run("audit", "/gone", "--outcome=NO_AUTH"), "operator.auth");
         }
     }
 
@@ -239,6 +242,25 @@ class OperatorTest {
                     .doesNotContain(SECRET);
             anonymous.ok("history", "restore", "/team/open", "--at", then, "--overwrite", "--yes");
             assertThat(anonymous.ok("get", "/team/open")).contains("blue");
+        }
+    }
+
+    @Test
+    void namingAnAdministratorGivesAStrangerNoPowerOverQuotas() throws Exception {
+        try (TestEnsemble ensemble = TestEnsemble.start(directory.resolve("members"), 1)) {
+            Commands anonymous = at(ensemble, "m1");
+            Commands ann = anonymous.with("--auth=digest:ann:password");
+            Commands eve = anonymous.with("--auth=digest:eve:password");
+            anonymous.ok("create", "/open");
+            ann.ok("create", "/team", SECRET, OWN_ACL);
+            String administrators = Identity.digest("ann", "password") + ":rwcda";
+            anonymous.with("--auth-file=" + ensemble.operatorFile("m1")).ok("acl", "set", "/zookeeper", administrators);
+
+            assertDenied(eve.run("quota", "set", "/team", "--bytes=1"), "duty");
+            assertDenied(eve.run("acl", "set", "/zookeeper/quota", "auth::rwcda"), "duty");
+            eve.ok("quota", "set", "/open", "--count=100");
+            ann.ok("quota", "set", "/", "--count=100");
+            ann.ok("acl", "set", "/zookeeper/quota", "auth::rwcda");
         }
     }
 
