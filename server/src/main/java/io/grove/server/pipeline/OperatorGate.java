@@ -21,8 +21,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps administrative commands out of the log while no administrator is named, unless an operator sends them
- * (NO_POWER_UNLESS_NAMED). The state machine would accept them, because everyone then has ADMIN on {@code /zookeeper}.
+ * Keeps administrative commands out of the log if only an open ACL allows them (NO_POWER_UNLESS_NAMED). The state
+ * machine would accept them from everyone while the ACL of {@code /zookeeper} or {@code /zookeeper/quota} is open.
  *
  * @param firstAdministrator the identity that may name administrators, besides the superuser
  */
@@ -35,7 +35,9 @@ record OperatorGate(Optional<Identity> firstAdministrator) {
         Denial denial = switch (command) {
             case Command.SetAcl set
             when set.path().equals(SystemPaths.ZOOKEEPER) && namesAdministrators(set.acl()) ->
-                namingDenial(state, caller, "restricting " + SystemPaths.ZOOKEEPER);
+                state.hasAdministrators()
+                        ? administratorDenial(state, caller)
+                        : namingDenial(state, caller, "restricting " + SystemPaths.ZOOKEEPER);
             case Command.SetAcl set
             when set.path().equals(SystemPaths.QUOTA)
                     && namesAdministrators(set.acl())
@@ -81,6 +83,14 @@ record OperatorGate(Optional<Identity> firstAdministrator) {
         boolean isOperator =
                 caller.isSuper() || firstAdministrator.filter(caller::is).isPresent();
         return isOperator || state.hasAdministrators() ? null : Administrators.operatorNeeded(action);
+    }
+
+    /** The state machine cannot be left to decide, because the ACL may be open again when it applies the command. */
+    private static @Nullable Denial administratorDenial(MachineState state, Caller caller) {
+        return state.accessOf(caller).isAdministrator(state.tree())
+                ? null
+                : new Denial(
+                        "this needs ADMIN on " + SystemPaths.ZOOKEEPER, Permission.ADMIN, true, SystemPaths.ZOOKEEPER);
     }
 
     /** A quota can block all writes to a subtree, so the caller needs ADMIN on each znode that it would limit. */

@@ -239,6 +239,21 @@ class StaleMemberTest {
     }
 
     @Test
+    void aStaleMemberDoesNotLetAStrangerSucceedTheLastAdministrator() {
+        write(new Command.SetAcl(SystemPaths.ZOOKEEPER, Acl.WORLD_READ, OptionalLong.empty()));
+        SessionStream stream = openAtStale(Caller.ANONYMOUS.with(new Identity(Identity.X509, "CN=eve")));
+        ensemble.log.cut(stale.id());
+        write(new Command.SetAcl(SystemPaths.ZOOKEEPER, Acl.OPEN, OptionalLong.empty()));
+        Command restrict = new Command.SetAcl(SystemPaths.ZOOKEEPER, Acl.WORLD_READ, OptionalLong.empty());
+
+        stream.submit(1, 1, new Request.Write(restrict, null));
+        catchUp();
+
+        assertThat(stale.core().state().hasAdministrators()).isFalse();
+        assertThat(String.valueOf(stream.outbox().poll())).contains("NO_AUTH");
+    }
+
+    @Test
     void possiblyMigratedSessionIsNotRejectedPermanently() {
         ensemble.log.cut(stale.id());
         ensemble.time.advance(CONTACT_LOST_MS);
