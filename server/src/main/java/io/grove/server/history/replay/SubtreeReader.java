@@ -21,7 +21,6 @@ import io.grove.session.SessionTable;
 import io.grove.tree.Acl;
 import io.grove.tree.Caller;
 import io.grove.tree.Identity;
-import io.grove.tree.NodeKind;
 import io.grove.tree.QuotaTable;
 import io.grove.tree.SessionId;
 import io.grove.tree.Znode;
@@ -137,7 +136,7 @@ public final class SubtreeReader {
             missing.add(0, above);
         }
         for (ZnodePath above : missing) {
-            tree = tree.put(above, Znode.created(NodeKind.PERSISTENT, SessionId.NONE, 0, Acl.OPEN, null, 0, 0));
+            tree = tree.put(above, SubtreeWriter.PLACEHOLDER);
         }
         tree = tree.put(path, Znode.restored(znode.stat(), znode.createCount(), znode.acl(), znode.data()));
     }

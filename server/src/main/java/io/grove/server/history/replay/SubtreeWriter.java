@@ -12,6 +12,8 @@ import io.grove.server.audit.AuditRecord;
 import io.grove.server.audit.ChangeRecords;
 import io.grove.tree.Acl;
 import io.grove.tree.Identity;
+import io.grove.tree.NodeKind;
+import io.grove.tree.SessionId;
 import io.grove.tree.TreeWalk;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
@@ -39,6 +41,9 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 final class SubtreeWriter {
+    /** Stands for an ancestor that the reader may not have, and shows only that it exists. */
+    static final Znode PLACEHOLDER = Znode.created(NodeKind.PERSISTENT, SessionId.NONE, 0, Acl.OPEN, null, 0, 0);
+
     private final DataOutputStream out;
     private final SubtreeReplay.Query query;
     private final Guard guard;
@@ -68,9 +73,12 @@ final class SubtreeWriter {
             for (ZnodePath path = top; !path.equals(query.root()); path = path.parent()) {
                 ancestors.addFirst(path.parent());
             }
-            ancestors.removeIf(path -> guard.omits(state, path));
             for (ZnodePath path : ancestors) {
-                put(state, path, state.tree().find(path));
+                if (guard.omits(state, path)) {
+                    znode(path, PLACEHOLDER);
+                } else {
+                    put(state, path, state.tree().find(path));
+                }
             }
             for (TreeWalk walk = state.tree().walk(top); walk.advance(); ) {
                 put(state, walk.path(), walk.znode());
@@ -103,6 +111,11 @@ final class SubtreeWriter {
             touched.add(event.path());
             if (event instanceof Change.OfChildren) {
                 touched.add(event.path().parent());
+            }
+            if (event instanceof Change.NodeCreated
+                    && query.includes(event.path())
+                    && guard.omits(next, event.path())) {
+                znode(event.path(), PLACEHOLDER);
             }
         }
         touched.removeIf(path -> !query.includes(path) || guard.omits(before, path) || guard.omits(next, path));
@@ -140,10 +153,14 @@ final class SubtreeWriter {
             text(path.value());
         } else {
             guard.require(state, path, znode);
-            out.write('P');
-            block(SnapshotCodec.encode(new SnapshotItem.OfZnode(
-                    0, path.value(), znode.stat(), znode.createCount(), znode.acl(), znode.data())));
+            znode(path, znode);
         }
+    }
+
+    private void znode(ZnodePath path, Znode znode) throws IOException {
+        out.write('P');
+        block(SnapshotCodec.encode(new SnapshotItem.OfZnode(
+                0, path.value(), znode.stat(), znode.createCount(), znode.acl(), znode.data())));
     }
 
     private void quotas(MachineState state) throws IOException {

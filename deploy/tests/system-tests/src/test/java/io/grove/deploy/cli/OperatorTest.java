@@ -246,6 +246,23 @@ class OperatorTest {
     }
 
     @Test
+    void aRestoreCanGoBelowAZnodeWhoseAclTheCallerMayNotCopy() throws Exception {
+        try (TestEnsemble ensemble = TestEnsemble.start(directory.resolve("members"), 1)) {
+            Commands anonymous = at(ensemble, "m1");
+            String acl = "--acl=" + Identity.digest("ann", "password") + ":rwcda,world:anyone:rwcd";
+            anonymous.ok("create", "/earlier", SECRET, acl);
+            anonymous.ok("create", "/source", "blue");
+            String then = zxid(ensemble);
+            anonymous.ok("create", "/later", SECRET, acl);
+
+            for (String copy : List.of("/earlier/copy", "/later/copy")) {
+                anonymous.ok("history", "restore", "/source", "--to", copy, "--at", then, "--yes");
+                assertThat(anonymous.ok("get", copy)).contains("blue");
+            }
+        }
+    }
+
+    @Test
     void namingAnAdministratorGivesAStrangerNoPowerOverQuotas() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.start(directory.resolve("members"), 1)) {
             Commands anonymous = at(ensemble, "m1");
