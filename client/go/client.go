@@ -138,8 +138,8 @@ func (call *Call) Wait(ctx context.Context) (Result, error) {
 
 // start sends an application request as soon as the limit on pending requests allows it.
 func (c *Client) start(ctx context.Context, p *pending) error {
-	if err := ctx.Err(); err != nil {
-		return notSent(err)
+	if ctx.Err() != nil {
+		return c.session.notSent(ctx)
 	}
 	select {
 	case c.slots <- struct{}{}:
@@ -173,6 +173,9 @@ func (c *Client) await(ctx context.Context, p *pending) (*grovev1.Response, erro
 		if err := c.session.giveUp(p, ctx.Err()); err != nil {
 			return nil, err
 		}
+	}
+	if p.err == errAbandoned {
+		return nil, c.session.notSent(p.caller)
 	}
 	if p.err != nil {
 		return nil, p.err

@@ -113,10 +113,8 @@ func (e *Error) endsSession() bool {
 	return e.Is(ErrSessionExpired) || e.Reason == "WRONG_SECRET"
 }
 
-// notSent is the error of a request whose context has ended before it was sent.
-func notSent(why error) *Error {
-	return &Error{Reason: string(ErrTimeout), Message: "the request was not sent: " + why.Error(), cause: why}
-}
+// errAbandoned ends a queued request whose caller has stopped waiting. The caller reports it with [session.notSent].
+var errAbandoned = &Error{Reason: string(ErrTimeout), Message: "the request was not sent"}
 
 // tooOld is the error of a member whose release this library does not support.
 func tooOld(member string) *Error {

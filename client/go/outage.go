@@ -56,6 +56,11 @@ func (s *session) timedOut(ctx context.Context, format string, arguments ...any)
 	return err
 }
 
+// notSent is the error of a request whose context has ended before it was sent.
+func (s *session) notSent(ctx context.Context) *Error {
+	return s.timedOut(ctx, "%s", errAbandoned.Message)
+}
+
 // reportOutages warns when the client has had no connection for the delay, at most once per interval, and reports the
 // end of each outage that it has warned of. It returns when the context ends.
 func (s *session) reportOutages(ctx context.Context, logger *slog.Logger, delay, interval time.Duration) {

@@ -53,6 +53,17 @@ func TestJoinDoesNotReportANameAsTakenWithoutACurrentAnswer(t *testing.T) {
 	says(t, fails(t, client.Group("/g").Join(ctx, "a", nil), grove.ErrTimeout), member.address)
 }
 
+func TestCallsThatEndBeforeTheyAreSentNameTheAddress(t *testing.T) {
+	ctx := begin(t)
+	member := (&fakeMember{timeout: testLimit}).start(t)
+	client := openAtFake(ctx, t, member.address)
+	ended, cancel := context.WithCancel(ctx)
+	cancel()
+	for _, err := range []error{errorOf(client.Get(ended, "/a")), errorOf(client.Lock(ended, "/a"))} {
+		says(t, fails(t, err, context.Canceled), member.address)
+	}
+}
+
 func TestAnOutageIsReportedOncePerIntervalAndSoIsItsEnd(t *testing.T) {
 	ctx := begin(t)
 	line := lineTo(t, ensemble.leader(ctx).Address)

@@ -53,8 +53,8 @@ func (c *Client) enqueue(ctx context.Context, queue string, claim claim) (*queue
 	if err != nil {
 		return nil, err
 	}
-	if err := ctx.Err(); err != nil {
-		return nil, notSent(err)
+	if ctx.Err() != nil {
+		return nil, c.session.notSent(ctx)
 	}
 	op := OpCreate(queue+"/"+prefix, claim.data, EphemeralSequential, claim.parents())
 	p, turn := c.session.newTurnWatch(op.request, claim)

@@ -105,12 +105,12 @@ func (s *session) notify() {
 	}
 }
 
-// giveUp stops waiting for a request, unless the response has arrived meanwhile. It returns the error for the caller.
+// giveUp stops waiting for a request, and returns the error for the caller; nil if the request has ended meanwhile.
 func (s *session) giveUp(p *pending, why error) *Error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if isSignaled(p.done) {
-		return p.err
+		return nil
 	}
 	result := failure(ErrTimeout, "no response in time: %v; %s", why, s.connectionText())
 	result.cause = why

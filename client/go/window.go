@@ -179,7 +179,7 @@ func (w *window) rejection(p *pending) *Error {
 	case p.request.Xid != 0:
 		return nil
 	case p.caller != nil && p.caller.Err() != nil:
-		return notSent(p.caller.Err())
+		return errAbandoned
 	case p.size > w.requestBytesMax && w.requestBytesMax > 0:
 		why := failure(ErrTooLarge, "the request has %d bytes, the limit is %d", p.size, w.requestBytesMax)
 		why.Metadata = map[string]string{"limit": strconv.Itoa(w.requestBytesMax), "actual": strconv.Itoa(p.size)}
