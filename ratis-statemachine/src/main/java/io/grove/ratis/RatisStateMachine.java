@@ -135,6 +135,11 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
         getLifeCycle().transition(LifeCycle.State.PAUSED);
     }
 
+    @Override
+    public void keepList(LogEntryProto list) throws IOException {
+        snapshots.store().keepList(list);
+    }
+
     /** The snapshot could not be installed: the local one is restored, and the state in memory is kept. */
     @Override
     public void resume() throws IOException {

@@ -5,6 +5,7 @@ import io.grove.ratis.directory.DurableFiles;
 import io.grove.ratis.directory.HistoryDirectory;
 import io.grove.ratis.directory.LogFiles;
 import io.grove.ratis.directory.RatisSettings;
+import io.grove.ratis.directory.ReceivedList;
 import io.grove.ratis.directory.Restore;
 import io.grove.ratis.directory.SnapshotFiles;
 import io.grove.ratis.directory.StartRejectedException;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
@@ -57,6 +59,10 @@ final class SnapshotStore {
 
     private Path directory() {
         return Objects.requireNonNull(directory, "not open");
+    }
+
+    private Path groupDirectory() {
+        return Objects.requireNonNull(directory().getParent());
     }
 
     @Nullable SingleFileSnapshotInfo latest() {
@@ -125,7 +131,7 @@ final class SnapshotStore {
 
     /**
      * Syncs and loads the leader's snapshot that Ratis has installed. Ratis does not fsync it, yet purges the log
-     * before it.
+     * before it. Its member list is stored here, on the apply thread, which also stores the log's lists (RB-45).
      */
     SnapshotFiles.Loaded reload() throws IOException {
         Path where = directory();
@@ -136,15 +142,21 @@ final class SnapshotStore {
         DurableFiles.force(file);
         DurableFiles.force(file.resolveSibling(file.getFileName() + ".md5"));
         DurableFiles.force(where);
-        DurableFiles.force(where.getParent());
+        DurableFiles.force(groupDirectory());
+        ReceivedList.settle(groupDirectory());
         SnapshotFiles.Loaded loaded = SnapshotFiles.read(info, knownFeatureLevel);
         loaded(info, loaded);
         return loaded;
     }
 
+    /** Keeps the member list of the leader's snapshot until {@link #reload}. */
+    void keepList(LogEntryProto list) throws IOException {
+        ReceivedList.keep(groupDirectory(), list);
+    }
+
     /** Reverts Ratis's partial installation of the leader's snapshot after a failure. */
     void putBack() throws IOException {
-        SnapshotFiles.finishInstall(Objects.requireNonNull(directory().getParent()));
+        SnapshotFiles.finishInstall(groupDirectory());
     }
 
     /** Writes a snapshot without publishing it. */

@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.grove.machine.MachineState;
 import io.grove.ratis.directory.SnapshotFiles;
+import io.grove.ratis.directory.StorageCheck;
 import io.grove.ratis.transport.LogCut;
 import io.grove.ratis.transport.PeerLine;
 import io.grove.ratis.transport.SentParts;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
@@ -27,6 +29,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.LifeCycle;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -206,37 +209,73 @@ class ListGapTest {
                 .isEqualTo(isKept);
     }
 
-    /** RB-45: Applying a list and installing a snapshot write the same file. */
+    /** RB-44: The stored list must not replace the one that belongs to the member's own snapshot and log. */
     @Test
-    void aSnapshotIsInstalledOnlyAfterTheCommittedListsAreApplied() throws Exception {
+    void aFailedInstallationKeepsTheStoredMemberList() throws Exception {
+        start("guarded");
+        append(N2, 1, SECOND, entry(1, 2, "1 2 3 4"));
+        commit(TermIndex.valueOf(1, 2));
+        await().atMost(TestGroup.LIMIT).until(() -> peers.division.getInfo().getLastAppliedIndex() == 2);
+        InstallSnapshotRequestProto.Builder damaged =
+                snapshot(1, TermIndex.valueOf(1, 100), entry(1, 50, "1 4 5")).toBuilder();
+        damaged.getSnapshotChunkBuilder().getFileChunksBuilder(0).setData(ByteString.copyFromUtf8("damaged"));
+
+        assertThatThrownBy(() -> line.install(damaged.build())).isInstanceOf(IOException.class);
+        assertThat(voters()).isEqualTo("1 2 3 4");
+        assertThat(storedListIndex()).hasValue(2);
+
+        SnapshotFiles.finishInstall(groupDirectory());
+        assertThat(storedListIndex()).as("at the next start").hasValue(2);
+    }
+
+    /** RB-44: The member crashes when the snapshot is in place, but not loaded yet. */
+    @Test
+    void theNextStartStoresTheMemberListOfAnInstalledSnapshot() throws Exception {
+        start("guarded");
+        commitWithoutApplying(SECOND);
+        var reply = line.install(snapshot(1, TermIndex.valueOf(1, 100), entry(1, 50, "1 4 5")));
+        assertThat(reply.getResult()).isEqualTo(InstallSnapshotResult.SUCCESS);
+
+        SnapshotFiles.finishInstall(groupDirectory());
+
+        assertThat(storedListIndex()).hasValue(50);
+    }
+
+    /** RB-45: The apply thread writes the file for each list in the log, so no other thread may write it. */
+    @Test
+    void onlyTheApplyThreadWritesTheMemberListFile() throws Exception {
         start("guarded");
         append(N2, 1, SECOND, entry(1, 2, "1 2 3 4"));
         commitWithoutApplying(TermIndex.valueOf(1, 2));
-        InstallSnapshotRequestProto request = snapshot(1, TermIndex.valueOf(1, 100), entry(1, 50, "1 4 5"));
-
-        assertThatThrownBy(() -> line.install(request)).hasMessageContaining("still being applied");
-
-        peers.mayContinue.complete(null);
-        await().atMost(TestGroup.LIMIT).until(() -> peers.division.getInfo().getLastAppliedIndex() == 2);
-        install(request);
-        assertThat(voters()).isEqualTo("1 4 5");
-    }
-
-    @Test
-    void unappliedCommandsDoNotDelayASnapshot() throws Exception {
-        start("guarded");
-        commitWithoutApplying(SECOND);
 
         var reply = line.install(snapshot(1, TermIndex.valueOf(1, 100), entry(1, 50, "1 4 5")));
 
         assertThat(reply.getResult()).isEqualTo(InstallSnapshotResult.SUCCESS);
+        assertThat(voters()).isEqualTo("1 4 5");
+        assertThat(storedListIndex()).isEmpty();
+        peers.mayContinue.complete(null);
+        await().atMost(TestGroup.LIMIT).until(() -> peers.division.getInfo().getLastAppliedIndex() == 100);
+        assertThat(storedListIndex()).hasValue(50);
+    }
+
+    private Path groupDirectory() {
+        return peers.division.getRaftStorage().getStorageDir().getRoot().toPath();
+    }
+
+    private OptionalLong storedListIndex() throws IOException {
+        Path file = StorageCheck.configurationFile(groupDirectory().resolve("current"));
+        return Files.exists(file) ? StorageCheck.configurationIndex(Files.readAllBytes(file)) : OptionalLong.empty();
+    }
+
+    private void commit(TermIndex last) throws IOException {
+        line.append(peers.append(N2, 1, last, 0).toBuilder()
+                .setLeaderCommit(last.getIndex())
+                .build());
     }
 
     private void commitWithoutApplying(TermIndex last) throws IOException {
         peers.mayContinue = new CompletableFuture<>();
-        line.append(peers.append(N2, 1, last, 0).toBuilder()
-                .setLeaderCommit(last.getIndex())
-                .build());
+        commit(last);
         await().atMost(TestGroup.LIMIT).until(() -> peers.state.zxid() > 0);
         assertThat(peers.division.getRaftLog().getLastCommittedIndex()).isEqualTo(last.getIndex());
     }

@@ -280,7 +280,7 @@ public final class SnapshotFiles {
     /**
      * Completes an installation that a crash has interrupted: Ratis moves the directory of snapshots away, renames the
      * received directory to replace it and removes the old one. After the first step there is no snapshot, though the
-     * log needs one. Partly received snapshots are deleted, too.
+     * log needs one. Partly received snapshots are deleted, too, and the {@link ReceivedList} is settled.
      */
     public static void finishInstall(Path groupDirectory) throws IOException {
         Path snapshots = groupDirectory.resolve("sm");
@@ -298,6 +298,7 @@ public final class SnapshotFiles {
         for (Path left : entries(groupDirectory.resolve("tmp"), "snapshot-")) {
             FileUtils.deleteFully(left);
         }
+        ReceivedList.settle(groupDirectory);
     }
 
     /**

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It calls non-public methods of {@code RaftServerImpl}, {@code RoleInfo} and {@code ServerState}, reads two of
  * their fields, and builds a member list with the internal class {@code ServerImplUtils}. The corrections of RB-08 to
- * RB-10, RB-20 and RB-27 to RB-32 need this access.
+ * RB-10, RB-20, RB-27 to RB-32 and RB-45 need this access.
  */
 public final class ElectionState {
     private static final String SERVER = "impl.RaftServerImpl";
@@ -94,10 +94,14 @@ public final class ElectionState {
      */
     public void replaceList(List<RaftPeer> oldVoters, List<RaftPeer> voters, List<RaftPeer> listeners) {
         long index = division.getRaftConf().getLogEntryIndex();
-        RaftConfiguration list = ServerImplUtils.newRaftConfiguration(voters, listeners, index, oldVoters, List.of());
+        setList(ServerImplUtils.newRaftConfiguration(voters, listeners, index, oldVoters, List.of()));
+    }
+
+    /** Makes a member list the newest one in memory, and drops those from its index on. Writes nothing. */
+    public void setList(RaftConfiguration list) {
         // Readers take this monitor, so they never see the previous list between these two calls.
         synchronized (read(LISTS, state)) {
-            DROP_LISTS.call(state, index);
+            DROP_LISTS.call(state, list.getLogEntryIndex());
             ADD_LIST.call(state, list);
         }
     }

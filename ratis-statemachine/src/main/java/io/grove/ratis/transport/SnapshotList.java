@@ -1,9 +1,9 @@
 package io.grove.ratis.transport;
 
-import io.grove.file.Fsync;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Objects;
+import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftConfiguration;
@@ -37,7 +37,7 @@ final class SnapshotList {
 
     private static @Nullable RaftConfiguration lastApplied(RaftServer.Division leader) {
         try {
-            return storage(leader).readRaftConfiguration();
+            return ((RaftStorageImpl) leader.getRaftStorage()).readRaftConfiguration();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -49,10 +49,10 @@ final class SnapshotList {
     }
 
     /**
-     * Prepares a follower for the last chunk of a snapshot, and returns the chunk to install. Must be called with the
-     * division's lock.
+     * Prepares a follower for the last chunk of a snapshot, and returns the list to adopt with it; empty if Ratis will
+     * not install the snapshot. Must be called with the division's lock.
      */
-    static InstallSnapshotRequestProto prepare(
+    static Optional<LogEntryProto> prepare(
             RaftServer.Division follower, InstallSnapshotRequestProto part, TruncationFailure truncationFailure)
             throws IOException {
         truncationFailure.requireNone();
@@ -60,17 +60,14 @@ final class SnapshotList {
         if (!part.hasLastRaftConfigurationLogEntryProto()
                 || part.getLeaderTerm() < follower.getInfo().getCurrentTerm()
                 || last.getIndex() <= follower.getRaftLog().getLastCommittedIndex()) {
-            return without(part);
+            return Optional.empty();
         }
         LogEntryProto sent = part.getLastRaftConfigurationLogEntryProto();
         LogEntryProto list = sent.toBuilder()
                 .setIndex(Math.min(sent.getIndex(), last.getIndex()))
                 .build();
         removeOverruled(follower, list.getIndex(), last, truncationFailure);
-        // Written before the snapshot, so that no crash leaves the new state with the old list.
-        storage(follower).writeRaftConfiguration(list);
-        Fsync.sync(LogCut.directoryOf(follower));
-        return part.toBuilder().setLastRaftConfigurationLogEntryProto(list).build();
+        return Optional.of(list);
     }
 
     /**
@@ -101,9 +98,5 @@ final class SnapshotList {
 
     private static boolean isOfOtherTerm(@Nullable TermIndex entry, TermIndex last) {
         return entry != null && entry.getTerm() != last.getTerm();
-    }
-
-    private static RaftStorageImpl storage(RaftServer.Division division) {
-        return (RaftStorageImpl) division.getRaftStorage();
     }
 }

@@ -1,6 +1,7 @@
 package io.grove.ratis.transport;
 
 import java.io.IOException;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.RaftPeerId;
 
 /**
@@ -8,6 +9,12 @@ import org.apache.ratis.protocol.RaftPeerId;
  * Thread-safe.
  */
 public interface SnapshotPartner {
+    /**
+     * Keeps the member list of a snapshot that is about to be installed, and stores it only if the installation
+     * succeeds. Called with Ratis's server lock.
+     */
+    void keepList(LogEntryProto list) throws IOException;
+
     /**
      * Continues with the current state when a snapshot could not be installed; does nothing if the machine is not
      * paused. Called with Ratis's server lock.

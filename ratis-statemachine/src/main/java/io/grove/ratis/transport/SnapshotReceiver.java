@@ -1,7 +1,9 @@
 package io.grove.ratis.transport;
 
+import io.grove.ratis.inside.ElectionState;
 import java.io.File;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
@@ -9,9 +11,12 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.RaftServerProtocol;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.util.FileUtils;
 import org.apache.ratis.util.LifeCycle;
 
@@ -44,29 +49,21 @@ final class SnapshotReceiver {
     InstallSnapshotReplyProto install(RaftServer.Division division, InstallSnapshotRequestProto request)
             throws IOException {
         TermIndex last = TermIndex.valueOf(request.getSnapshotChunk().getTermIndex());
-        if (division.getStateMachine().getLifeCycleState() == LifeCycle.State.PAUSED) {
-            throw new IOException("the previous snapshot is still being loaded");
-        }
+        requireNotLoading(division);
         if (last.equals(division.getRaftLog().getTermIndex(last.getIndex()))) {
             commit(division, last, request);
-        }
-        if (last.getIndex() > division.getRaftLog().getLastCommittedIndex() && isApplyingLists(division)) {
-            throw new IOException("a member list from the log is still being applied");
         }
         SnapshotChunkProto part = request.getSnapshotChunk();
         if (part.getRequestIndex() == 0) {
             removeParts(division, part.getRequestId());
         }
         isReceiving = true;
-        try {
-            return part.getDone() ? complete(division, request) : server.installSnapshot(SnapshotList.without(request));
-        } catch (IOException | RuntimeException e) {
-            if (part.getDone() && division.getStateMachine() instanceof SnapshotPartner partner) {
-                synchronized (division) {
-                    partner.resume();
-                }
-            }
-            throw e;
+        return part.getDone() ? complete(division, request) : server.installSnapshot(SnapshotList.without(request));
+    }
+
+    private static void requireNotLoading(RaftServer.Division division) throws IOException {
+        if (division.getStateMachine().getLifeCycleState() == LifeCycle.State.PAUSED) {
+            throw new IOException("the previous snapshot is still being loaded");
         }
     }
 
@@ -78,16 +75,6 @@ final class SnapshotReceiver {
         }
     }
 
-    /**
-     * Whether the apply thread may yet write the member list file. An installation writes the same file, and Ratis
-     * shuts down if the two writes overlap (RB-45).
-     */
-    private static boolean isApplyingLists(RaftServer.Division division) {
-        long newestList = division.getRaftConf().getLogEntryIndex();
-        long committed = division.getRaftLog().getLastCommittedIndex();
-        return division.getInfo().getLastAppliedIndex() < Math.min(newestList, committed);
-    }
-
     /** Installs the last chunk of a snapshot, and with it the member list. */
     private InstallSnapshotReplyProto complete(RaftServer.Division division, InstallSnapshotRequestProto request)
             throws IOException {
@@ -96,8 +83,7 @@ final class SnapshotReceiver {
                 if (Candidacy.isFollowing(division)) {
                     Candidacy candidacy = candidacies.apply(division);
                     candidacy.update();
-                    InstallSnapshotReplyProto reply =
-                            server.installSnapshot(SnapshotList.prepare(division, request, truncationFailure));
+                    InstallSnapshotReplyProto reply = installWithList(division, request);
                     candidacy.update();
                     return reply;
                 }
@@ -107,6 +93,30 @@ final class SnapshotReceiver {
             if (reply.getResult() == AppendResult.NOT_LEADER) {
                 return server.installSnapshot(SnapshotList.without(request));
             }
+        }
+    }
+
+    /**
+     * Ratis gets the chunk without its list, because it would write the member list file while the apply thread may be
+     * writing it too (RB-45).
+     */
+    private InstallSnapshotReplyProto installWithList(RaftServer.Division division, InstallSnapshotRequestProto request)
+            throws IOException {
+        requireNotLoading(division);
+        SnapshotPartner partner = (SnapshotPartner) division.getStateMachine();
+        try {
+            Optional<LogEntryProto> list = SnapshotList.prepare(division, request, truncationFailure);
+            if (list.isPresent()) {
+                partner.keepList(list.get());
+            }
+            InstallSnapshotReplyProto reply = server.installSnapshot(SnapshotList.without(request));
+            if (reply.getResult() == InstallSnapshotResult.SUCCESS) {
+                list.map(LogProtoUtils::toRaftConfiguration).ifPresent(new ElectionState(division)::setList);
+            }
+            return reply;
+        } catch (IOException | RuntimeException e) {
+            partner.resume();
+            throw e;
         }
     }
 
