@@ -13,7 +13,7 @@
 
   <artifactId>grove-test-log</artifactId>
   <name>Grove :: deploy :: test-log</name>
-  <description>The logging of all tests: a test's log is printed only if it fails. All of it is test code.</description>
+  <description>The standard streams of all tests: input is empty, and a log is printed only on failure. All of it is test code.</description>
 
   <properties>
     <test.forks>1</test.forks>

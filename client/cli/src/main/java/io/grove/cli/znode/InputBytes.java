@@ -4,8 +4,6 @@ import io.grove.api.internal.text.SavedText;
 import io.grove.cli.ClientSource;
 import io.grove.cli.Output;
 import io.grove.cli.program.Terminals;
-import java.io.FileDescriptor;
-import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -39,7 +37,7 @@ public final class InputBytes {
                     ProcessHandle.current().parent().map(ProcessHandle::pid).orElse(0L);
             Path parentInput = Path.of("/proc/" + parent + "/fd/0");
             boolean isOwn = Files.exists(parentInput) && !Files.isSameFile(INPUT, parentInput);
-            boolean isWaiting = new FileInputStream(FileDescriptor.in).available() > 0;
+            boolean isWaiting = System.in.available() > 0;
             if (isOwn && (isWaiting || (isPipe(command) && hasWriterBeside(parent)))) {
                 throw new ParameterException(command.commandLine(), message);
             }
