@@ -57,6 +57,7 @@ class Member:
             f"--admin.port={ports[3]}",
             f"--listen.host={HOST}",
             f"--data={self._folder / 'data'}",
+            "--bootstrap=true",
             *flags,
         ]
         with (self._folder / "log").open("w") as log:

@@ -107,6 +107,7 @@ public final class Handover {
                 "--member=" + id,
                 "--members=" + list(),
                 "--data=" + folder.resolve(id),
+                "--bootstrap=true",
                 "--admin.port=" + (port(member) + 3)));
         if (isTls) {
             Path tls = folder.resolve("tls");

@@ -3,6 +3,7 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
   - backup-files.yaml
+  - initialized.yaml
   - networkpolicy.yaml
   - serviceaccount.yaml
   - role.yaml

@@ -11,3 +11,7 @@ rules:
     resources: ["statefulsets/scale"]
     resourceNames: ["grove"]
     verbs: ["get"]
+  - apiGroups: [""]
+    resources: ["configmaps"]
+    resourceNames: ["grove-initialized"]
+    verbs: ["patch"]

@@ -58,6 +58,16 @@ spec:
             - /bin/bash
             - -euc
             - |
+              # Runs a `grove` command that calls the Kubernetes API. The JVM option variables are unset, because agents and JMX ports
+              # in them are meant for the member, and a port can be opened only once.
+              pod_command() {
+                env -u JAVA_TOOL_OPTIONS -u JDK_JAVA_OPTIONS -u _JAVA_OPTIONS /opt/grove/bin/grove "$@" \
+                  --account=/var/run/secrets/kubernetes.io/serviceaccount "--api=$KUBERNETES_SERVICE_HOST:$KUBERNETES_SERVICE_PORT"
+              }
+              # Copies ca.crt into the ConfigMap that applications read. Additional flags can make it obtain the certificate first.
+              certificate() {
+                pod_command pod-certificate --folder=/etc/grove-tls "--config-map=$CERTIFICATE_CONFIG_MAP" "$@"
+              }
               # If /etc/grove-backup/restore has left a backup here, restore from it. Once the member has been initialized, delete the
               # backup instead, so that it is never restored twice.
               if [[ -e /var/lib/grove/restore.grove ]]; then
@@ -68,6 +78,16 @@ spec:
                 fi
               fi
               [[ -z "${PAUSED:-}" ]] || exec perl /etc/grove-backup/paused
+              # Until the ConfigMap records an installation, this pod may be part of the first one, and may create the ensemble. The
+              # record outlives the volumes, so pods that have lost them wait. The loop runs in the background, because a member with
+              # data must be able to start while the Kubernetes API is unavailable.
+              if [[ -n "${INIT_CONFIG_MAP:-}" && -z "${INITIALIZED:-}" ]]; then
+                pause=2
+                until pod_command pod-init "--config-map=$INIT_CONFIG_MAP" --data=/var/lib/grove/data; do
+                  sleep "$pause"
+                  ((pause > 1000)) || pause=$((pause * 2))
+                done &
+              fi
               # A removed member cannot start on its old data directory, for example after scaling from 5 replicas to 3 and back to 5.
               # Move that directory aside, so that the member rejoins with an empty one. An init container cannot do this, because it
               # does not run again on a container restart, and a member may learn of its removal only after it has started.
@@ -102,6 +122,14 @@ spec:
             # Members follow the number of replicas.
             - name: GROVE_KUBERNETES_API
               value: $(KUBERNETES_SERVICE_HOST):$(KUBERNETES_SERVICE_PORT)
+            - name: INIT_CONFIG_MAP
+              value: grove-initialized
+            - name: INITIALIZED
+              valueFrom:
+                configMapKeyRef:
+                  name: grove-initialized
+                  key: initialized
+                  optional: true
             - name: GROVE_CONFIG
               value: /etc/grove/grove.properties
             - name: GROVE_BACKUP_PLAN_FILE

@@ -231,6 +231,7 @@ public final class MoveCheck {
                     "server",
                     "--member=m" + n,
                     "--members=" + members,
+                    "--bootstrap=true",
                     "--listen.host=127.0.0.1",
                     "--data=" + folder.resolve("member" + n),
                     "--admin.port=" + port("admin" + n),

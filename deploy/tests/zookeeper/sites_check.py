@@ -169,6 +169,7 @@ class Site:
             "member",
             *(GROVE, "server", f"--config={config}", f"--data={self.directory}/member", f"--admin.port={ports[3]}"),
             "--members=m1=127.0.0.1:{}:{}:{}".format(*ports),
+            "--bootstrap=true",
             f"--zookeeper.{'port' if self.has_plain_port else 'secure.port'}={self.member_port}",
             "--zookeeper.ports.after.move=true",
         )

@@ -15,16 +15,19 @@ cat >"$part" || refuse "the backup could not be written to its volume"
 [[ -s "$part" ]] || refuse "the standard input is empty: kubectl exec needs -i"
 verdict="$(grove snapshot verify - <"$part")" || refuse "the backup cannot be used"
 backup="${verdict##*intact, }"
-if [[ -z "$*" && -e data ]] && ! grep -qsx state=waiting data/grove.member && grep -qsxF "$backup" restored; then
+if [[ -z "$*" && -e data/grove.member ]] && ! grep -qsx state=waiting data/grove.member && grep -qsxF "$backup" restored; then
   refuse "this backup was restored here before, and the data may be newer. Use --again to restore it anyway"
 fi
 sync "$part"
 mv "$part" restore.grove
-if [[ -e data ]]; then
+if [[ -e data && "$(ls -A data)" != grove.init ]]; then
   old="$(mktemp -d "$PWD/before-$(date -u +%Y%m%dT%H%M%SZ)-XXXX")"
   find . -maxdepth 1 '(' -name data -o -name data.members ')' -exec mv -t "$old" {} +
   echo "$GROVE_MEMBER keeps its old data in $old/data"
 fi
+# This file lets the member create the ensemble, once.
+[[ -d data ]] || mkdir -m 750 data
+: >data/grove.init
 echo "$backup" >>restored
-sync restored .
+sync data restored .
 echo "$GROVE_MEMBER will begin with the backup of $backup"

@@ -113,7 +113,7 @@
   {{- end -}}
 {{- end -}}
 {{- $own := dict "extraVolumes" (list "data" "settings" "backup-files" "tmp" "tls" "restore" "grove-account" "grove-tls-files" "grove-published") "extraContainers" (list "grove") "initContainers" (list "grove") -}}
-{{- $_ := set $own "extraEnv" (list "GROVE_MEMBER" "GROVE_MEMBERS" "GROVE_CONFIG" "GROVE_DATA" "GROVE_CLUSTER" "GROVE_HEAP" "GROVE_JAVA_OPTS" "GROVE_BACKUP_PLAN_FILE" "PAUSED" "POD_NAMESPACE" "GROVE_SERVERS" "GROVE_TLS_CA" "GROVE_TLS_CERT" "GROVE_TLS_KEY" "GROVE_KUBERNETES_API" "GROVE_PEER_ROUTE" "GROVE_REJOIN_READY_DELAY" "GROVE_SESSION_OUTAGE_GRACE" "GROVE_BOOTSTRAP_CLOSED_PATH") -}}
+{{- $_ := set $own "extraEnv" (list "GROVE_MEMBER" "GROVE_MEMBERS" "GROVE_CONFIG" "GROVE_DATA" "GROVE_CLUSTER" "GROVE_HEAP" "GROVE_JAVA_OPTS" "GROVE_BACKUP_PLAN_FILE" "PAUSED" "INITIALIZED" "INIT_CONFIG_MAP" "GROVE_BOOTSTRAP" "POD_NAMESPACE" "GROVE_SERVERS" "GROVE_TLS_CA" "GROVE_TLS_CERT" "GROVE_TLS_KEY" "GROVE_KUBERNETES_API" "GROVE_PEER_ROUTE" "GROVE_REJOIN_READY_DELAY" "GROVE_SESSION_OUTAGE_GRACE" "GROVE_BOOTSTRAP_CLOSED_PATH") -}}
 {{- if $v.javaOptions -}}{{- $_ := set $own "extraEnv" (append $own.extraEnv "GROVE_SERVER_JAVA_OPTS") -}}{{- end -}}
 {{- range $value, $names := $own -}}
   {{- range get $v $value -}}

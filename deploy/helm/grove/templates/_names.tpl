@@ -148,12 +148,12 @@ has only the first. The second is one that no pod of another chart has.
 
 {{/* Not empty when the pods have a token for the API of Kubernetes. */}}
 {{- define "grove.usesApi" -}}
-{{ if or .Values.changeMembers (include "grove.ownsCertificate" .) }}yes{{ end }}
+{{ if or .Values.rbac.create .Values.changeMembers (include "grove.ownsCertificate" .) }}yes{{ end }}
 {{- end }}
 
 {{/* Not empty when the pods copy ca.crt into the ConfigMap for applications. */}}
 {{- define "grove.publishesAuthority" -}}
-{{ if .Values.tls.enabled }}{{ include "grove.usesApi" . }}{{ end }}
+{{ if and .Values.tls.enabled (or .Values.changeMembers (include "grove.ownsCertificate" .)) }}yes{{ end }}
 {{- end }}
 
 {{/* The secret with the certificate; empty without TLS. */}}

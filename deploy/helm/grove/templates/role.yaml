@@ -1,4 +1,4 @@
-{{- if and .Values.rbac.create (include "grove.usesApi" .) }}
+{{- if .Values.rbac.create }}
 {{- $name := include "grove.fullname" . }}
 # All that members may do with the API of Kubernetes.
 apiVersion: rbac.authorization.k8s.io/v1
@@ -28,4 +28,8 @@ rules:
     resourceNames: [{{ include "grove.connection" . | quote }}]
     verbs: ["patch"]
   {{- end }}
+  - apiGroups: [""]
+    resources: ["configmaps"]
+    resourceNames: [{{ print $name "-initialized" | quote }}]
+    verbs: ["patch"]
 {{- end }}

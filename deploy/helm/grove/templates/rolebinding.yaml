@@ -1,4 +1,4 @@
-{{- if and .Values.rbac.create (include "grove.usesApi" .) }}
+{{- if .Values.rbac.create }}
 {{- $name := include "grove.fullname" . }}
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -107,14 +107,15 @@ spec:
             - /bin/bash
             - -euc
             - |
-              {{- if include "grove.publishesAuthority" . }}
               {{- .Files.Get "scripts/api.sh" | trimSuffix "\n" | nindent 14 }}
+              {{- if include "grove.publishesAuthority" . }}
               {{- if include "grove.ownsCertificate" . }}
               {{- .Files.Get "scripts/certificate.sh" | trimSuffix "\n" | nindent 14 }}
               {{- end }}
               {{- .Files.Get "scripts/authority.sh" | trimSuffix "\n" | nindent 14 }}
               {{- end }}
               {{- .Files.Get "scripts/prepare.sh" | trimSuffix "\n" | nindent 14 }}
+              {{- .Files.Get "scripts/init.sh" | trimSuffix "\n" | nindent 14 }}
               {{- .Files.Get "scripts/start.sh" | trimSuffix "\n" | nindent 14 }}
             - start
           args: ["server"]
@@ -140,9 +141,15 @@ spec:
             - name: GROVE_KUBERNETES_LISTENERS
               value: {{ . }}
             {{- end }}
-            {{- if $listens }}
-            - name: GROVE_BOOTSTRAP
-              value: "false"
+            {{- if and (include "grove.usesApi" .) (not $listens) }}
+            - name: INIT_CONFIG_MAP
+              value: {{ include "grove.fullname" . }}-initialized
+            - name: INITIALIZED
+              valueFrom:
+                configMapKeyRef:
+                  name: {{ include "grove.fullname" . }}-initialized
+                  key: initialized
+                  optional: true
             {{- end }}
             {{- with include "grove.bootstrapPath" . }}
             - name: GROVE_BOOTSTRAP_CLOSED_PATH

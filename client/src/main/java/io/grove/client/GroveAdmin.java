@@ -32,6 +32,13 @@ public interface GroveAdmin extends AutoCloseable {
     CompletableFuture<BackupSummary> backup(boolean isStale, BackupTarget target);
 
     /**
+     * Creates the ensemble from members that wait with empty data directories. Returns false, and changes nothing, if it
+     * already exists. Errors: NO_AUTH, NO_LEADER when a member has not responded within the request timeout,
+     * BAD_ARGUMENTS unless the members' settings list 1, 3 or 5 members.
+     */
+    CompletableFuture<Boolean> initEnsemble();
+
+    /**
      * Completes a rolling upgrade: raises the feature level to the highest level that all members support. Afterwards
      * no member can be downgraded. Changes nothing when a member does not report its level. The call may be repeated.
      * Needs ADMIN on {@code /zookeeper}. Errors: NO_AUTH.

@@ -51,17 +51,25 @@ final class CoreSettings {
 
     /** What this member may do with an empty data directory. */
     static Newcomer.Rules newcomer(GroveConfig config) {
-        Newcomer.Entry alone = beginsEnsemble(config) ? Newcomer.Entry.BEGIN : Newcomer.Entry.WAIT;
         return new Newcomer.Rules(
-                config.get(Settings.JOIN) ? Newcomer.Entry.JOIN : alone,
+                entry(config),
                 config.get(Settings.REPLACE_LOST_MEMBERS),
                 others(config),
                 config.get(Settings.RESTORE_FILE).isPresent());
     }
 
-    private static boolean beginsEnsemble(GroveConfig config) {
-        return config.get(Settings.BOOTSTRAP)
-                && GROUP_SIZES.contains(config.ensemble().members().size());
+    private static Newcomer.Entry entry(GroveConfig config) {
+        if (config.get(Settings.JOIN)) {
+            return Newcomer.Entry.JOIN;
+        }
+        if (!hasInitialSize(config)) {
+            return Newcomer.Entry.WAIT;
+        }
+        return config.get(Settings.BOOTSTRAP) ? Newcomer.Entry.BEGIN : Newcomer.Entry.ON_REQUEST;
+    }
+
+    private static boolean hasInitialSize(GroveConfig config) {
+        return GROUP_SIZES.contains(config.ensemble().members().size());
     }
 
     /** The largest request that fits into this member's log. */
@@ -77,7 +85,7 @@ final class CoreSettings {
         int snapshotEntries = config.get(Settings.SNAPSHOT_ENTRIES);
         return new RatisSettings.Storage(
                 config.get(Settings.DATA),
-                beginsEnsemble(config),
+                hasInitialSize(config),
                 new RatisSettings.Disk(
                         config.get(Settings.DISK_FREE_MIN),
                         config.get(Settings.DISK_STALL_MAX),

@@ -151,6 +151,7 @@ public final class GroveServer implements AutoCloseable {
                 checks,
                 replication.digests(),
                 replication.membership().administration(),
+                replication.membership().newcomer()::init,
                 replication::ensemble,
                 replication.log()::history,
                 observation.meters(),

@@ -111,7 +111,11 @@ final class MembershipParts implements AutoCloseable {
 
     /** With an empty data directory, the log starts when the other members have responded. */
     void startLog() throws StartRejectedException {
-        if (log.enter() && log.start(directoryCheck.queryMembers())) {
+        boolean hasData = log.enter();
+        if (hasData) {
+            newcomer.requireJoinable();
+        }
+        if (hasData && log.start(directoryCheck.queryMembers())) {
             newcomer.resume();
         } else {
             newcomer.start();

@@ -118,17 +118,13 @@ class CorrectedJoinTest {
     }
 
     @Test
-    void addingMemberThatBootstrappedItsOwnEnsembleExplainsHowToJoin() throws Exception {
+    void aMemberWithAnEnsembleOfItsOwnDoesNotStartWithJoin() throws Exception {
         startFirst();
         ensemble.startMember("m2", "--member=m4", "--members=" + atNewPorts("m4"));
         ensemble.awaitReady();
         ensemble.stopMember("m2");
 
-        // The member starts although it cannot join, because its directory may hold the only copy of an ensemble's
-        // data.
-        join("m4");
-
-        assertThatThrownBy(this::add).hasMessageContaining("empty data directory");
+        assertThatThrownBy(() -> join("m4")).hasMessageContaining("start with an empty directory to join");
     }
 
     @Test

@@ -45,7 +45,7 @@ class EmptyDirectoriesTest {
             ensemble.startMember("m1");
             awaitReason(ensemble, "m1", "no answer from m2 (127.0.0.1:" + ensemble.peerPort("m2") + ")");
             ensemble.startMember("m2");
-            awaitReason(ensemble, "m1", "an ensemble begins when all members answer: no answer from m3");
+            awaitReason(ensemble, "m1", "it waits for all members: no answer from m3");
             ensemble.stopMember("m2");
             ensemble.startMember("m3");
             awaitReason(ensemble, "m3", "no answer from m2");
@@ -216,21 +216,6 @@ class EmptyDirectoriesTest {
 
             ensemble.awaitReady();
             assertThat(exists(ensemble, "m1", "/a")).isFalse();
-        }
-    }
-
-    @Test
-    void emptyMembersExitWhenBootstrapIsDisabled() throws Exception {
-        try (TestEnsemble ensemble = TestEnsemble.of(directory, 3, "--bootstrap=false")) {
-            for (String id : ALL) {
-                ensemble.startMember(id);
-            }
-
-            await().atMost(TestEnsemble.LONG).until(() -> ALL.stream().allMatch(id -> ensemble.end(id) != null));
-            for (String id : ALL) {
-                assertThat(ensemble.end(id).reason()).contains("needs bootstrap");
-                ensemble.awaitEnd(id);
-            }
         }
     }
 

@@ -154,7 +154,7 @@ class IdentityTest {
     void aNoteDoesNotKeepMembersThatHaveLeft() throws Exception {
         String gone = "127.0.0.1:" + FreePorts.next();
         Files.writeString(note(), "member=test/m1\nothers=m2=" + String.join("/", gone, gone, gone) + "\n");
-        try (TestEnsemble ensemble = TestEnsemble.startOneOf(directory, 1, "--bootstrap=false")) {
+        try (TestEnsemble ensemble = TestEnsemble.startOneOf(directory, 1)) {
             ensemble.awaitReady();
 
             await().atMost(TestEnsemble.LONG)

@@ -32,6 +32,7 @@ class UncaughtBugTest {
                     "--member=m1",
                     "--members=m1=127.0.0.1:" + FreePorts.next() + ":" + FreePorts.next() + ":" + FreePorts.next(),
                     "--data=" + Path.of(arguments[0], "data"),
+                    "--bootstrap=true",
                     "--listen.host=127.0.0.1",
                     "--zookeeper.port=0",
                     "--admin.port=0");

@@ -23,7 +23,7 @@ final class HelpLayout extends Help {
             "Locks and elections: lock elect locks",
             "Access control: acl user role access tenant quota can-i whoami certs",
             "Monitor an ensemble: status doctor top sessions audit bench",
-            "Run an ensemble: server prepare members upgrade backup snapshot history",
+            "Run an ensemble: server init prepare members upgrade backup snapshot history",
             "Move from ZooKeeper: move-check move import export");
 
     private final List<OptionSpec> omitted;

@@ -14,6 +14,8 @@ import io.grove.api.v1.GetAccessRequest;
 import io.grove.api.v1.GetAccessResponse;
 import io.grove.api.v1.GetLoadRequest;
 import io.grove.api.v1.GetLoadResponse;
+import io.grove.api.v1.InitEnsembleRequest;
+import io.grove.api.v1.InitEnsembleResponse;
 import io.grove.api.v1.KillSessionRequest;
 import io.grove.api.v1.KillSessionResponse;
 import io.grove.api.v1.ListAuditRecordsRequest;
@@ -119,6 +121,14 @@ final class UnaryAdmin implements GroveAdmin {
     @Override
     public CompletableFuture<BackupSummary> backup(boolean isStale, BackupTarget target) {
         return new UnaryBackup(caller, isStale, target).begin();
+    }
+
+    @Override
+    public CompletableFuture<Boolean> initEnsemble() {
+        return this.<InitEnsembleResponse, Boolean>askCluster(
+                "init_ensemble",
+                (stub, out) -> stub.initEnsemble(InitEnsembleRequest.getDefaultInstance(), out),
+                InitEnsembleResponse::getCreated);
     }
 
     @Override

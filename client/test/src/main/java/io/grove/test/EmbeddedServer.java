@@ -63,6 +63,7 @@ final class EmbeddedServer {
                 "--member=" + id,
                 "--members=" + members.stream().map(EmbeddedServer::entry).collect(Collectors.joining(",")),
                 "--data=" + data,
+                "--bootstrap=true",
                 "--listen.host=127.0.0.1",
                 "--admin.port=0",
                 "--super.digest=" + Clients.SUPERUSER_DIGEST,

@@ -112,6 +112,16 @@ public final class MemberDirectory {
         return new MemberNote(settings);
     }
 
+    /** Whether the directory has an {@link InitFile}. */
+    public boolean hasInitFile() {
+        return new InitFile(settings.storage().directory()).exists();
+    }
+
+    /** Deletes the {@link InitFile}, because the ensemble exists. */
+    public void deleteInitFile() {
+        write(new InitFile(settings.storage().directory())::delete);
+    }
+
     /** All members, including this one, as last recorded in the directory; for use before the start. */
     public List<Member> lastMembers() {
         StorageGuard entered = guard;
@@ -177,7 +187,7 @@ public final class MemberDirectory {
         try {
             whileEntered(change);
         } catch (IOException e) {
-            throw new UncheckedIOException("the data directory's marker file cannot be written", e);
+            throw new UncheckedIOException("the data directory cannot be written", e);
         }
     }
 

@@ -68,8 +68,8 @@ public final class MemberNote {
             }
         } catch (IOException e) {
             LOG.warn(
-                    "event=members_not_noted file={} reason=\"{}\": set bootstrap=false, or list all members in the"
-                            + " members setting, so that this member never bootstraps a second ensemble",
+                    "event=members_not_noted file={} reason=\"{}\": list all members in the members setting, so that"
+                            + " this member finds them if its data directory is lost",
                     file,
                     FileFault.text(e));
         }

@@ -28,6 +28,9 @@ public final class LocalEnsemble implements AutoCloseable {
     private static final Duration START_STILL_MAX = Duration.ofSeconds(60);
     private static final Duration START_REPORT = Duration.ofSeconds(10);
 
+    /** The numbers of members with which an ensemble can begin. */
+    private static final Set<Integer> INITIAL_SIZES = Set.of(1, 3, 5);
+
     private volatile EnsembleLayout layout;
     private final Launcher launcher;
     private final List<String> extraFlags;
@@ -115,6 +118,8 @@ public final class LocalEnsemble implements AutoCloseable {
         arguments.addAll(layout.flags(id));
         if (joined.contains(id) && layout.members().size() > 1) {
             arguments.add("--join=true");
+        } else if (INITIAL_SIZES.contains(layout.members().size())) {
+            arguments.add("--bootstrap=true");
         }
         arguments.addAll(extraFlags);
         ChildProcess process =

@@ -98,9 +98,7 @@ public final class ConfigLoader {
     private static void checkTogether(GroveConfig config, Values values, long heapBytes) {
         List<MemberAddress> members = config.get(Settings.MEMBERS);
         List<String> ids = members.stream().map(member -> member.id().value()).toList();
-        // Only an explicit bootstrap=true counts. By default a member bootstraps only if no ensemble exists, so the
-        // member list may describe an existing ensemble of any size.
-        boolean bootstraps = config.get(Settings.BOOTSTRAP) && values.isGiven(Settings.BOOTSTRAP);
+        boolean bootstraps = config.get(Settings.BOOTSTRAP);
         if (bootstraps && !MEMBER_COUNTS.contains(members.size())) {
             values.reject(Settings.MEMBERS, "1, 3 or 5 members when bootstrap is true");
         }

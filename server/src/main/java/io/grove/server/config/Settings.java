@@ -53,19 +53,19 @@ public final class Settings {
     public static final Setting<Path> DATA = ROWS.add(directory("data", "Directory for the log and snapshots."));
     public static final Setting<Boolean> BOOTSTRAP = ROWS.add(yesOrNo(
             "bootstrap",
-            "true",
-            "Lets this member create a new ensemble. It does so only if all `members` respond and all have"
-                    + " empty data directories, so this can stay `true`. With `false` it exits instead, which"
-                    + " guards against an unmounted volume."));
+            "false",
+            "For tests: creates a new ensemble without [`grove init`](../operate/membership.md#the-first-start)"
+                    + " whenever all `members` have empty data directories, even if their volumes were only lost."));
     public static final Setting<Optional<Path>> RESTORE_FILE = ROWS.add(file(
             "restore.file",
-            "A [backup](../operate/backup.md) from which to create the ensemble. Every member needs the same"
+            "A [backup](../operate/backup.md) from which `grove init` creates the ensemble. Every member needs the same"
                     + " file and an empty data directory. Remove the setting once the ensemble runs."));
-    public static final Setting<Boolean> JOIN = ROWS.add(yesOrNo(
-            "join",
-            "false",
-            "A member with an empty data directory looks for an existing ensemble for up to 30 s and waits to"
-                    + " be added. It never creates one. Conflicts with an explicit `bootstrap=true`."));
+    public static final Setting<Boolean> JOIN = ROWS.add(
+            yesOrNo(
+                    "join",
+                    "false",
+                    "A member with an empty data directory looks for an existing ensemble for up to 30 s and waits to"
+                            + " be added. It exits if its directory holds a one-member ensemble. Conflicts with `bootstrap=true`."));
     public static final Setting<Boolean> REPLACE_LOST_MEMBERS = ROWS.add(yesOrNo(
             "replace.lost.members",
             "false",

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param checks checks the links, and whether the member could restart
  * @param digests the comparison of states between members
  * @param members the membership, and membership changes
+ * @param initEnsemble creates the ensemble; completes with false if it exists
  * @param ensemble the id of the ensemble, if it has one
  * @param history the history that this member keeps
  * @param meters records the requests
@@ -54,6 +55,7 @@ public record EndpointServices(
         CheckMonitor checks,
         DigestExchange digests,
         MemberAdministration members,
+        Supplier<CompletableFuture<Boolean>> initEnsemble,
         Supplier<Optional<UUID>> ensemble,
         Supplier<KeptHistory> history,
         ServerMeters meters,

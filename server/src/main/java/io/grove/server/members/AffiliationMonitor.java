@@ -35,8 +35,8 @@ public final class AffiliationMonitor {
     private final MemberCalls calls;
     private final Consumer<String> rejected;
     /**
-     * Whether to write the file that lists the members missing from the settings. A member that cannot bootstrap an
-     * ensemble needs none, but still reads one left from earlier settings.
+     * Whether to write the file that lists the members missing from the settings. A joining member never bootstraps an
+     * ensemble, so it needs none, but still reads one left from earlier settings.
      */
     private final boolean keepsNote;
 
@@ -68,7 +68,7 @@ public final class AffiliationMonitor {
         this.recognition = recognition;
         this.calls = calls;
         this.rejected = rejected;
-        this.keepsNote = rules.entry() == Newcomer.Entry.BEGIN
+        this.keepsNote = rules.entry() != Newcomer.Entry.JOIN
                 || Files.exists(directory.note().file());
     }
 

@@ -108,7 +108,7 @@ final class FirstStart {
         if (!missing.isEmpty()) {
             String what = self.isOutdated()
                     ? "its data directory is an old copy, and no member with data answers: "
-                    : "an ensemble begins when all members answer: ";
+                    : "its data directory is empty, and it waits for all members: ";
             return new Step.Wait(what + String.join(", ", missing), self.groupId());
         }
         if (!self.isInitialMember() || self.directories().isEmpty()) {

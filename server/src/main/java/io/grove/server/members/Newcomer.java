@@ -31,7 +31,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A member whose data directory is empty, or an old copy. It polls the other members until it may bootstrap or join an
- * ensemble, see {@link FirstStart}; until then its log does not run, so that it takes part in no vote.
+ * ensemble, see {@link FirstStart}; until then its log does not run, so that it takes part in no vote. It is the first to
+ * bootstrap only on an operator's order, because empty directories may also be volumes that were lost.
  */
 public final class Newcomer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Newcomer.class);
@@ -39,6 +40,9 @@ public final class Newcomer implements AutoCloseable {
     private static final long PAUSE_MAX_MS = 1_000;
     /** The pause between two polls is the time waited so far divided by this number, within limits. */
     private static final long PAUSE_SHARE = 20;
+
+    /** The pause between two polls while the member only waits for an order to create the ensemble. */
+    private static final long ORDER_POLL_MS = 250;
 
     private static final long JOIN_MS = 30_000;
     /**
@@ -63,6 +67,7 @@ public final class Newcomer implements AutoCloseable {
     private final Ticker ticker;
     private final Consumer<String> failed;
     private final WaitNotice notice;
+    private final InitRequests initRequests = new InitRequests();
     private final Thread asking = Daemons.create("grove-first-start", this::run);
     private final CountDownLatch closed = new CountDownLatch(1);
     /** Completes when the caller of {@link #start} need not wait any longer. */
@@ -96,7 +101,9 @@ public final class Newcomer implements AutoCloseable {
     public enum Entry {
         /** The member may bootstrap an ensemble with the others. */
         BEGIN,
-        /** The member may not bootstrap an ensemble. */
+        /** The member bootstraps an ensemble after {@link #init}, or if its directory has an init file. */
+        ON_REQUEST,
+        /** The settings list a number of members with which no ensemble can begin. */
         WAIT,
         /** The member joins an existing ensemble. */
         JOIN
@@ -120,8 +127,8 @@ public final class Newcomer implements AutoCloseable {
 
     /**
      * Starts polling. Returns immediately, because the other members must be able to reach this member too. However, a
-     * joining member waits until it has found the ensemble, and a member that no other member can know bootstraps right
-     * away.
+     * joining member waits until it has found the ensemble, and a member that may bootstrap, and that no other member
+     * can know, does so right away.
      *
      * @throws StartRejectedException when the member cannot start
      */
@@ -131,9 +138,10 @@ public final class Newcomer implements AutoCloseable {
                     .filter(member -> !member.id().equals(self.id()))
                     .toList();
         }
-        if (noted().isEmpty() && rules.named().isEmpty() && listed.isEmpty() && !listensFirst()) {
-            commonLevel = rules.entry() == Entry.BEGIN ? log.knownFeatureLevel() : FeatureLevel.BASELINE;
+        if (mayBegin() && noted().isEmpty() && rules.named().isEmpty() && listed.isEmpty() && !listensFirst()) {
+            commonLevel = log.knownFeatureLevel();
             log.start();
+            entered(true);
             return;
         }
         if (rules.entry() != Entry.JOIN) {
@@ -151,6 +159,29 @@ public final class Newcomer implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new StartRejectedException(Reason.NO_ENSEMBLE, "interrupted while it asked the other members");
         }
+    }
+
+    /**
+     * Creates the ensemble, if all initial members respond and have empty data directories.
+     *
+     * @return whether the ensemble was created; false if it already exists. Fails with a {@link
+     *     ChangeRejectedException}, whose reason is NO_LEADER if a later attempt may succeed
+     */
+    public CompletableFuture<Boolean> init() {
+        return initRequests.add();
+    }
+
+    private boolean mayBegin() {
+        return switch (rules.entry()) {
+            case BEGIN -> true;
+            case ON_REQUEST -> initRequests.isPending() || log.directory().hasInitFile();
+            case WAIT, JOIN -> false;
+        };
+    }
+
+    private void entered(boolean isCreated) {
+        log.directory().deleteInitFile();
+        initRequests.end(isCreated);
     }
 
     /** The members that an earlier data directory of this member knew, and that the settings do not name. */
@@ -176,25 +207,32 @@ public final class Newcomer implements AutoCloseable {
      * The file that lists those members may have been lost with its data directory.
      */
     private boolean listensFirst() {
-        return rules.entry() == Entry.BEGIN
-                && rules.named().isEmpty()
+        return rules.named().isEmpty()
                 && !rules.restores()
                 && !HostPort.isLoopback(HostPort.parse(self.peerAddress()).host());
     }
 
     /**
-     * After a restart: warns of a join that cannot succeed, and asks to become a voter again if this member was one
-     * before it lost its data directory.
+     * Before a restart: rejects a member that is meant to join an ensemble, but would serve one of its own.
+     *
+     * @throws StartRejectedException if the member has {@code join=true}, and is the only member of its directory's
+     *     ensemble
      */
-    public void resume() {
+    public void requireJoinable() throws StartRejectedException {
         boolean isSoleInitialMember = log.directories().keySet().equals(Set.of(self.id()));
-        int members = log.directory().lastMembers().size();
-        if (rules.entry() == Entry.JOIN && isSoleInitialMember && members <= 1) {
-            LOG.warn(
-                    "event=join_ignored member={}: the data directory holds a one-member ensemble, which this member"
-                            + " keeps serving; to join another ensemble, start it with an empty directory",
-                    self.id());
+        if (rules.entry() == Entry.JOIN
+                && isSoleInitialMember
+                && log.directory().lastMembers().size() <= 1) {
+            throw new StartRejectedException(
+                    Reason.OTHER_CLUSTER,
+                    "join=true, but the data directory holds a one-member ensemble: start with an empty directory to"
+                            + " join, or set join=false to serve this data");
         }
+    }
+
+    /** After a restart: asks to become a voter again if this member was one before it lost its data directory. */
+    public void resume() {
+        entered(false);
         if (rules.rejoinsAutomatically() && log.directory().hadVote()) {
             settled.complete(null);
             asking.start();
@@ -221,6 +259,7 @@ public final class Newcomer implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (StartRejectedException e) {
+            initRequests.reject(RejectionReason.MEMBER_NOT_READY, String.valueOf(e.getMessage()));
             if (!settled.completeExceptionally(e) && closed.getCount() > 0) {
                 failed.accept(String.valueOf(e.getMessage()));
             }
@@ -242,18 +281,28 @@ public final class Newcomer implements AutoCloseable {
                             log.directory().isOutdated()),
                     responses);
             boolean hasNewMembers = learn(responses);
+            if (hasEnsemble(responses) && !(step instanceof Step.Begin)) {
+                // An order to create the ensemble must not outlast the proof that it exists.
+                log.directory().deleteInitFile();
+                initRequests.answer(false);
+            }
             switch (step) {
                 case Step.Begin begin -> {
-                    if (listensFirst() && !hasListened()) {
+                    boolean isFirst = !hasEnsemble(responses);
+                    if (isFirst && !mayBegin()) {
+                        awaitOrder();
+                    } else if (listensFirst() && !hasListened()) {
                         notice.set("its data directory is empty, and it listens for calls from an existing ensemble");
                         pause(PAUSE_MIN_MS);
                     } else if (begin.equals(before)) {
                         begin(begin, responses);
+                        entered(isFirst);
                         return;
                     }
                 }
                 case Step.Join join -> {
                     join(join);
+                    entered(false);
                     return;
                 }
                 case Step.Reject rejection -> throw new StartRejectedException(Reason.OTHER_MEMBER, rejection.reason());
@@ -276,16 +325,26 @@ public final class Newcomer implements AutoCloseable {
         }
     }
 
-    private void begin(Step.Begin begin, List<Response> responses) throws StartRejectedException {
-        boolean isFirst = responses.stream()
-                .noneMatch(response ->
+    private static boolean hasEnsemble(List<Response> responses) {
+        return responses.stream()
+                .anyMatch(response ->
                         response.description() != null && response.description().isAdmitted());
-        if (isFirst && rules.entry() == Entry.WAIT) {
-            throw new StartRejectedException(
-                    Reason.NOT_INITIALISED,
-                    "the data directories of all members are empty, and this member may not start a new ensemble:"
-                            + " that needs bootstrap=true, and 1, 3 or 5 members");
+    }
+
+    /** Waits while all members have empty directories, and nobody has ordered a new ensemble. */
+    private void awaitOrder() throws InterruptedException {
+        String problem = "no member has data: mount the right volumes, or ";
+        if (rules.entry() == Entry.WAIT) {
+            problem += "list 1, 3 or 5 members for a new ensemble";
+            initRequests.reject(RejectionReason.BAD_ARGUMENTS, problem);
+        } else {
+            problem += "create a new ensemble with 'grove init'";
         }
+        notice.report(problem, ticker.nanos());
+        pause(ORDER_POLL_MS);
+    }
+
+    private void begin(Step.Begin begin, List<Response> responses) throws StartRejectedException {
         LOG.info("event=ensemble_bootstrap member={}: creating a new ensemble", self.id());
         commonLevel = FirstStart.commonLevel(log.knownFeatureLevel(), responses);
         log.begin(begin.directories());
@@ -432,6 +491,7 @@ public final class Newcomer implements AutoCloseable {
                 : step.reason() + "; to start a new ensemble without the members in file "
                         + log.directory().note().file() + ", delete it";
         notice.report(reason + tlsFailure, now);
+        initRequests.reject(RejectionReason.NO_LEADER, reason + tlsFailure);
         pause(Math.min(PAUSE_MAX_MS, Math.max(PAUSE_MIN_MS, waitedMs / PAUSE_SHARE)));
     }
 

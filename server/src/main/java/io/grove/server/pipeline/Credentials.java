@@ -58,6 +58,7 @@ public final class Credentials {
     private final long timeoutMs;
     private final boolean isRequired;
     private final boolean closesAtBootstrap;
+    private final Optional<Identity> firstAdministrator;
 
     Credentials(LocalState state, ReadGate gate, AdmissionController admission, GroveConfig config, CorePorts ports) {
         this.state = state;
@@ -68,6 +69,7 @@ public final class Credentials {
         timeoutMs = config.get(Settings.REQUEST_TIMEOUT);
         isRequired = config.get(Settings.AUTHENTICATION_REQUIRED);
         closesAtBootstrap = !config.get(Settings.BOOTSTRAP_CLOSED_PATH).isEmpty();
+        firstAdministrator = config.get(Settings.FIRST_ADMINISTRATOR);
     }
 
     PasswordGuard passwords() {
@@ -231,6 +233,19 @@ public final class Credentials {
                     RejectionReason.NO_LEADER, "this member has not yet received the ensemble's access policy");
         }
         return isRequired && isUnauthenticated(caller, state.current().access()) ? REQUIRED : null;
+    }
+
+    /**
+     * Why a caller may not create the ensemble, or null. There is no policy yet, so only the settings can show that the
+     * ensemble is meant to be protected.
+     */
+    public @Nullable Rejection rejectionOfCreator(Caller caller) {
+        boolean isProtected = isRequired || closesAtBootstrap;
+        return !isProtected || new OperatorGate(firstAdministrator).isOperator(caller)
+                ? null
+                : Rejection.of(
+                        RejectionReason.NO_AUTH,
+                        Administrators.operatorNeeded("creating the ensemble").text());
     }
 
     private static boolean isUnauthenticated(Caller caller, AccessTable table) {

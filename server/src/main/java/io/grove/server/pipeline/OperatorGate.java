@@ -79,10 +79,13 @@ record OperatorGate(Optional<Identity> firstAdministrator) {
                 .noneMatch(entry -> entry.identity().equals(Identity.ANYONE) && entry.allows(Permission.ADMIN));
     }
 
+    /** Whether the caller may act for the ensemble while it has no administrators. */
+    boolean isOperator(Caller caller) {
+        return caller.isSuper() || firstAdministrator.filter(caller::is).isPresent();
+    }
+
     private @Nullable Denial namingDenial(MachineState state, Caller caller, String action) {
-        boolean isOperator =
-                caller.isSuper() || firstAdministrator.filter(caller::is).isPresent();
-        return isOperator || state.hasAdministrators() ? null : Administrators.operatorNeeded(action);
+        return isOperator(caller) || state.hasAdministrators() ? null : Administrators.operatorNeeded(action);
     }
 
     /** The state machine cannot be left to decide, because the ACL may be open again when it applies the command. */

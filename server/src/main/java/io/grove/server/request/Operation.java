@@ -81,6 +81,8 @@ public enum Operation {
     GET_LOAD(Kind.INQUIRY),
     /** Lists audit records. */
     LIST_AUDIT_RECORDS(Kind.INQUIRY),
+    /** Creates the ensemble. */
+    INIT_ENSEMBLE(Kind.OTHER),
     /** Lists the members. */
     LIST_MEMBERS(Kind.INQUIRY),
     /** Adds a member. */

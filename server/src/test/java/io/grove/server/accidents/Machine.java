@@ -6,6 +6,7 @@ import io.grove.server.GroveServer;
 import io.grove.server.ServerStartException;
 import io.grove.server.config.ConfigException;
 import io.grove.server.config.ConfigLoader;
+import io.grove.server.testing.TestEnsemble;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.lang.reflect.Method;
@@ -130,7 +131,7 @@ final class Machine {
                 "--join=" + joins,
                 "--data=" + directory(),
                 "--listen.host=" + address));
-        return flags;
+        return TestEnsemble.withBootstrap(flags);
     }
 
     /**

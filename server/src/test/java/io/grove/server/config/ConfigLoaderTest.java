@@ -38,7 +38,7 @@ class ConfigLoaderTest {
         assertThat(config.ensemble().address(new MemberId("m3")).raftAddress()).isEqualTo("[::1]:2283");
         assertThat(config.get(Settings.DATA_BYTES_MAX)).isEqualTo(1 << 20);
         assertThat(config.get(Settings.TICK)).isEqualTo(250);
-        assertThat(config.get(Settings.BOOTSTRAP)).isTrue();
+        assertThat(config.get(Settings.BOOTSTRAP)).isFalse();
     }
 
     @ParameterizedTest
@@ -78,7 +78,7 @@ class ConfigLoaderTest {
                 "Cluster = prod",
                 "TICK = 100 MS",
                 "digest.algorithm=sha256",
-                "bootstrap=FALSE",
+                "bootstrap=TRUE",
                 "zookeeper.words = ruok, mntr, STAT",
                 "data.bytes.max=2 mib");
         Path file = Files.writeString(directory.resolve("grove.conf"), text);
@@ -88,7 +88,7 @@ class ConfigLoaderTest {
         assertThat(config.ensemble().cluster()).isEqualTo("prod");
         assertThat(config.get(Settings.TICK)).isEqualTo(100);
         assertThat(config.get(Settings.DIGEST_ALGORITHM)).isEqualTo("SHA-256");
-        assertThat(config.get(Settings.BOOTSTRAP)).isFalse();
+        assertThat(config.get(Settings.BOOTSTRAP)).isTrue();
         assertThat(config.get(ZooKeeperSettings.WORDS)).containsExactlyInAnyOrder("ruok", "mntr", "stat");
         assertThat(config.get(Settings.DATA_BYTES_MAX)).isEqualTo(2 << 20);
     }

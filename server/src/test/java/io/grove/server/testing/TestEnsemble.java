@@ -102,7 +102,7 @@ public final class TestEnsemble implements AutoCloseable {
 
     /** The flags of one member. */
     public List<String> flags(String id) {
-        return flags(id, ids);
+        return withBootstrap(flags(id, ids));
     }
 
     private List<String> flags(String id, List<String> listed) {
@@ -191,7 +191,7 @@ public final class TestEnsemble implements AutoCloseable {
 
     /** Starts a stopped member; the given flags override its usual flags. */
     public void startMember(String id, String... moreFlags) throws ServerStartException {
-        List<String> flags = new ArrayList<>(flags(id));
+        List<String> flags = new ArrayList<>(flags(id, ids));
         for (String flag : moreFlags) {
             flags.removeIf(usual -> usual.startsWith(flag.replaceFirst("=.*", "=")));
         }
@@ -201,18 +201,32 @@ public final class TestEnsemble implements AutoCloseable {
 
     /** Starts a member that is stopped, with the default value of a setting that tests usually change. */
     public void startMemberWithDefault(String id, Setting<?> setting) throws ServerStartException {
-        List<String> flags = new ArrayList<>(flags(id));
+        List<String> flags = new ArrayList<>(flags(id, ids));
         flags.removeIf(usual -> usual.startsWith("--" + setting.key() + "="));
         start(id, flags);
+    }
+
+    /** Lets the initial members create the ensemble without {@code grove init}, unless the test decides otherwise. */
+    public static List<String> withBootstrap(List<String> flags) {
+        boolean mayBegin = flags.stream()
+                .noneMatch(flag -> flag.startsWith("--bootstrap=")
+                        || flag.equals("--join=true")
+                        || (flag.startsWith("--members=") && !List.of(1, 3, 5).contains(flag.split(",", -1).length)));
+        List<String> all = new ArrayList<>(flags);
+        if (mayBegin) {
+            all.add("--bootstrap=true");
+        }
+        return all;
     }
 
     private void start(String id, List<String> flags) throws ServerStartException {
         ends.remove(id);
         try {
-            GroveServer server = new GroveServer(ConfigLoader.load(flags).config(), end -> {
-                ends.put(id, end);
-                failures.add(end.reason());
-            });
+            GroveServer server =
+                    new GroveServer(ConfigLoader.load(withBootstrap(flags)).config(), end -> {
+                        ends.put(id, end);
+                        failures.add(end.reason());
+                    });
             server.start();
             servers.put(id, server);
         } catch (ConfigException e) {

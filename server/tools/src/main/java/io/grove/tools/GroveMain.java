@@ -16,6 +16,7 @@ import io.grove.server.config.SourceCommit;
 import io.grove.tools.demo.DemoCommand;
 import io.grove.tools.demo.WorkerCommand;
 import io.grove.tools.kubernetes.PodCertificateCommand;
+import io.grove.tools.kubernetes.PodInitCommand;
 import io.grove.tools.rehearsal.PrepareCommand;
 import io.grove.tools.snapshot.ServerDirectories;
 import io.grove.tools.snapshot.SnapshotCommand;
@@ -88,6 +89,7 @@ public final class GroveMain {
             PrepareCommand.class,
             WorkerCommand.class,
             PodCertificateCommand.class,
+            PodInitCommand.class,
             SnapshotCommand.class,
             MoveCheckCommand.class,
             ImportCommand.class,

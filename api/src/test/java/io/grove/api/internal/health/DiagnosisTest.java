@@ -79,7 +79,7 @@ class DiagnosisTest {
     @Test
     void missingMembersOfTheFirstStartAreNamed() {
         respond("m1");
-        of("m1").clearMembers().setNotReady("an ensemble begins when all members answer");
+        of("m1").clearMembers().setNotReady("it waits for all members");
 
         assertThat(outage())
                 .contains("no reachable member belongs to an ensemble: m1 (m1:1) is not ready: an ensemble begins"

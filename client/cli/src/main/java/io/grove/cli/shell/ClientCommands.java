@@ -12,6 +12,7 @@ import io.grove.cli.access.WhoAmICommand;
 import io.grove.cli.admin.AuditCommand;
 import io.grove.cli.admin.BenchCommand;
 import io.grove.cli.admin.DoctorCommand;
+import io.grove.cli.admin.InitCommand;
 import io.grove.cli.admin.MembersCommand;
 import io.grove.cli.admin.SessionsCommand;
 import io.grove.cli.admin.StatusCommand;
@@ -76,6 +77,7 @@ public final class ClientCommands implements CommandTable {
             SyncCommand.class,
             WhoAmICommand.class,
             SessionsCommand.class,
+            InitCommand.class,
             MembersCommand.class,
             HistoryCommand.class,
             BackupCommand.class,
@@ -97,6 +99,7 @@ public final class ClientCommands implements CommandTable {
     private static final Set<Class<?>> NOT_IN_THE_SHELL = Set.of(
             LockCommand.class,
             ElectCommand.class,
+            InitCommand.class,
             MembersCommand.class,
             HistoryCommand.class,
             BackupCommand.class,

@@ -13,6 +13,8 @@ import io.grove.api.v1.GetLoadRequest;
 import io.grove.api.v1.GetLoadResponse;
 import io.grove.api.v1.GetStatusRequest;
 import io.grove.api.v1.GetStatusResponse;
+import io.grove.api.v1.InitEnsembleRequest;
+import io.grove.api.v1.InitEnsembleResponse;
 import io.grove.api.v1.KnownLevel;
 import io.grove.api.v1.ListAuditRecordsRequest;
 import io.grove.api.v1.ListAuditRecordsResponse;
@@ -129,6 +131,30 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
 
     GetStatusResponse status() {
         return statusCalls.forConsole();
+    }
+
+    @Override
+    public void initEnsemble(InitEnsembleRequest request, StreamObserver<InitEnsembleResponse> observer) {
+        Caller caller = Callers.current();
+        memberCalls.run(
+                Operation.INIT_ENSEMBLE,
+                observer,
+                () -> {
+                    Rejection rejection = services.core().credentials().rejectionOfCreator(caller);
+                    if (rejection != null) {
+                        throw new RejectedException(rejection);
+                    }
+                    return services.initEnsemble().get();
+                },
+                isCreated -> {
+                    if (isCreated) {
+                        services.audit().done(caller, Operation.INIT_ENSEMBLE, List.of());
+                    }
+                    return InitEnsembleResponse.newBuilder()
+                            .setHeader(header())
+                            .setCreated(isCreated)
+                            .build();
+                });
     }
 
     @Override

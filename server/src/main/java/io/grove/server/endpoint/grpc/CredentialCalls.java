@@ -48,6 +48,7 @@ final class CredentialCalls implements ServerInterceptor {
 
     /**
      * The calls that need no authentication, even where it is required; a session stream checks each of its requests.
+     * InitEnsemble checks its caller itself, because it comes before the first policy.
      */
     private static final Set<String> OPEN = Set.of(
             SessionServiceGrpc.getConnectMethod().getFullMethodName(),
@@ -55,6 +56,7 @@ final class CredentialCalls implements ServerInterceptor {
             SessionServiceGrpc.getHeartbeatMethod().getFullMethodName(),
             SessionServiceGrpc.getCloseSessionMethod().getFullMethodName(),
             SessionServiceGrpc.getWhoAmIMethod().getFullMethodName(),
+            ClusterServiceGrpc.getInitEnsembleMethod().getFullMethodName(),
             ClusterServiceGrpc.getGetStatusMethod().getFullMethodName());
 
     /**

@@ -100,6 +100,7 @@ final class SimEndpoint {
                 noChecks(member.time()),
                 noPeers(),
                 alone(member.log(), member.time(), member.time()),
+                () -> CompletableFuture.completedFuture(false),
                 Optional::empty,
                 () -> KeptHistory.NONE,
                 METERS,

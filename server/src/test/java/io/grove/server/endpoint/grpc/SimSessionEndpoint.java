@@ -43,6 +43,7 @@ public final class SimSessionEndpoint {
                 SimEndpoint.noChecks(clock),
                 SimEndpoint.noPeers(),
                 SimEndpoint.alone(node.log(), clock, clock),
+                () -> CompletableFuture.completedFuture(false),
                 Optional::empty,
                 () -> KeptHistory.NONE,
                 METERS,

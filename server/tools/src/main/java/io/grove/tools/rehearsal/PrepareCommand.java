@@ -71,6 +71,7 @@ public final class PrepareCommand implements Callable<Integer> {
     private static void start(EnsembleLayout layout, String id, List<GroveServer> servers)
             throws ConfigException, ServerStartException {
         List<String> flags = new ArrayList<>(layout.flags(id));
+        flags.add("--bootstrap=true");
         flags.add("--snapshot.entries=" + SNAPSHOT_ENTRIES);
         GroveServer server = new GroveServer(ConfigLoader.load(flags, Map.of()).config(), end -> {});
         servers.add(server);

@@ -85,6 +85,7 @@ final class BreakableEnsemble implements AutoCloseable {
                 "members=" + ids.stream().map(to -> entry(id, to)).collect(Collectors.joining(",")),
                 "data=" + file(id, "data"),
                 "listen.host=127.0.0.1",
+                "bootstrap=true",
                 "admin.port=0",
                 "zookeeper.port=" + FreePorts.next(),
                 "sasl.jaas.file=" + file(id, "jaas.conf"),

@@ -44,6 +44,9 @@ class RecommendedSetupTest {
     void onlyTheNamedAdministratorAdministersAndAnotherMemberJoins() throws Exception {
         certs("init", "--cluster=prod", "--members=m1=127.0.0.1:" + clientPort + ":" + twoPorts());
         GroveServer first = start("m1", "");
+        assertThat(grove(certificate("client"), "init")).isOne();
+        assertThat(err).contains("NO_AUTH");
+        administer("init");
         await().atMost(TestEnsemble.LONG).until(first::isReady);
         assertThat(grove(List.of(), "ls", "/")).as("without credentials").isNotZero();
         assertThat(err).contains("AUTH_FAILED");
@@ -84,6 +87,7 @@ class RecommendedSetupTest {
     void doctorDetectsMisconfiguration() throws Exception {
         certs("init", "--cluster=prod", "--members=m1=127.0.0.1:" + clientPort + ":" + twoPorts());
         GroveServer first = start("m1", "", "--backup.folder=" + file("unmounted"));
+        administer("init");
         await().atMost(TestEnsemble.LONG).until(first::isReady);
         administer("apply", "-f", file("policy.yaml"));
         administer("tenant", "add", "billing", "--owner=ip:10.1.0.0/16", "--bytes=1000GiB");

@@ -35,6 +35,7 @@ class KeyStoresIT {
                 "--member=m1",
                 "--members=m1=127.0.0.1:%d:%d:%d".formatted(ports.client(), ports.peer(), ports.raft()),
                 "--data=" + directory.resolve("data"),
+                "--bootstrap=true",
                 "--admin.port=0",
                 "--client.tls.certificate.file=" + keys,
                 "--client.tls.key.password.file=" + password,

@@ -119,14 +119,6 @@ class StartRejectionIT {
     }
 
     @Test
-    void startFailsOnEmptyDataDirectoryWithoutBootstrap() throws Exception {
-        Path lost = directory.resolve("lost");
-
-        assertRejected(
-                server(flags("--data=" + lost, "--bootstrap=false")), CANNOT_START, lost.toString(), "bootstrap");
-    }
-
-    @Test
     void startFailsIfDataDirectoryCannotBeCreated() throws Exception {
         Path file = Files.writeString(directory.resolve("file"), "not a directory");
 
