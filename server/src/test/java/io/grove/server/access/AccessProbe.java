@@ -143,7 +143,7 @@ record AccessProbe(String method, String json, Outcome outcome) {
                         "{'path':'/top/closed/x','permission':'PERMISSION_READ'}",
                         "{'path':'/top/closed/x/y','permission':'PERMISSION_READ'}");
             case "RemoveWatch" -> all(method, Outcome.UNRELATED, "{'ofPath':{'path':'/top/closed/x'}}");
-            case "Sync", "WhoAmI", "CloseSession", "KeepAlive", "Heartbeat", "Connect", "ListMembers" ->
+            case "Sync", "WhoAmI", "CloseSession", "KeepAlive", "Heartbeat", "Connect", "ListMembers", "InitEnsemble" ->
                 all(method, Outcome.UNRELATED, "{}");
             case "GetStatus", "OpenSession" -> all(method, Outcome.VARYING, "{}");
             case "Authenticate" -> all(method, Outcome.VARYING, "{'scheme':'digest','credential':'YTpi'}");

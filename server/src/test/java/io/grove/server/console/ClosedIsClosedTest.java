@@ -253,6 +253,7 @@ class ClosedIsClosedTest {
                     "GetLoad",
                     "ListTenants",
                     "FinishUpgrade",
+                    "InitEnsemble",
                     "ListMembers",
                     "AddMember",
                     "PromoteMember",
