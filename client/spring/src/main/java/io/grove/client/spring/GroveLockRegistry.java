@@ -25,6 +25,8 @@ import org.springframework.integration.support.locks.ExpirableLockRegistry;
  * a lock belongs to a thread and is reentrant. {@code unlock} throws {@link ConcurrentModificationException} if the
  * session has ended meanwhile, because another instance may have held the lock. {@code tryLock} returns false only if
  * the lock is taken; it throws {@link GroveException} if the ensemble does not answer.
+ *
+ * <p>A key uses memory only while a thread holds its lock or waits for it.
  */
 public final class GroveLockRegistry implements ExpirableLockRegistry<Lock> {
     private final LastingClient client;
@@ -48,27 +50,97 @@ public final class GroveLockRegistry implements ExpirableLockRegistry<Lock> {
         if (key.toString().isEmpty()) {
             throw new IllegalArgumentException("the key is empty, so the lock would have no path");
         }
-        return locks.compute(URLEncoder.encode(key.toString(), UTF_8), (name, known) -> {
-            ThreadLock lock = known == null ? new ThreadLock(path + "/" + name) : known;
-            lock.usedNanos = System.nanoTime();
-            return lock;
-        });
+        return new KeyLock(this, path + "/" + URLEncoder.encode(key.toString(), UTF_8));
     }
 
+    /** Does nothing, because the registry keeps no unused keys. */
     @Override
-    public void expireUnusedOlderThan(long ageMs) {
-        long oldest = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(ageMs);
-        locks.keySet()
-                .forEach(name -> locks.computeIfPresent(
-                        name, (same, lock) -> lock.usedNanos - oldest < 0 && !lock.threads.isLocked() ? null : lock));
+    public void expireUnusedOlderThan(long ageMs) {}
+
+    /** The number of keys that use memory. */
+    int size() {
+        return locks.size();
+    }
+
+    private interface Acquisition<E extends Exception> {
+        boolean make(ThreadLock lock) throws E;
+    }
+
+    /** Keeps the key's entry during the acquisition and, if that succeeds, until the matching {@link #release}. */
+    private <E extends Exception> boolean acquire(String znode, Acquisition<E> acquisition) throws E {
+        ThreadLock lock = locks.compute(znode, (_, known) -> {
+            ThreadLock used = known == null ? new ThreadLock(znode) : known;
+            used.uses++;
+            return used;
+        });
+        boolean isHeld = false;
+        try {
+            isHeld = acquisition.make(lock);
+        } finally {
+            if (!isHeld) {
+                endUse(znode);
+            }
+        }
+        return isHeld;
+    }
+
+    private void release(String znode) {
+        ThreadLock lock = locks.get(znode);
+        if (lock == null || !lock.threads.isHeldByCurrentThread()) {
+            throw new IllegalMonitorStateException("the lock " + znode + " is not held by this thread");
+        }
+        try {
+            lock.release();
+        } finally {
+            endUse(znode);
+        }
+    }
+
+    private void endUse(String znode) {
+        locks.computeIfPresent(znode, (_, lock) -> --lock.uses == 0 ? null : lock);
+    }
+
+    /** It has no state, so all objects for one key are the same lock, however long the application keeps them. */
+    private record KeyLock(GroveLockRegistry registry, String znode) implements Lock {
+        @Override
+        public void lock() {
+            registry.acquire(znode, ThreadLock::acquire);
+        }
+
+        @Override
+        public void lockInterruptibly() throws InterruptedException {
+            registry.acquire(znode, ThreadLock::acquireInterruptibly);
+        }
+
+        @Override
+        public boolean tryLock() {
+            return registry.acquire(znode, ThreadLock::tryAcquire);
+        }
+
+        @Override
+        public boolean tryLock(long time, TimeUnit unit) throws InterruptedException {
+            return registry.acquire(znode, lock -> lock.acquireWithin(time, unit));
+        }
+
+        @Override
+        public void unlock() {
+            registry.release(znode);
+        }
+
+        @Override
+        public Condition newCondition() {
+            throw new UnsupportedOperationException("locks of several instances have no conditions");
+        }
     }
 
     /** Lets only one thread of this instance at a time compete with the other instances. */
-    private final class ThreadLock implements Lock {
+    private final class ThreadLock {
         private final String znode;
         private final ReentrantLock threads = new ReentrantLock();
-        private volatile long usedNanos;
         private volatile @Nullable Held held;
+
+        /** The holds and the pending acquisitions. Only the map's atomic updates of this entry access it. */
+        private int uses;
 
         ThreadLock(String znode) {
             this.znode = znode;
@@ -102,20 +174,17 @@ public final class GroveLockRegistry implements ExpirableLockRegistry<Lock> {
             return isHeld;
         }
 
-        @Override
-        public void lock() {
+        boolean acquire() {
             threads.lock();
-            complete(() -> Optional.of(lockOfAll().acquireAsync().join()));
+            return complete(() -> Optional.of(lockOfAll().acquireAsync().join()));
         }
 
-        @Override
-        public void lockInterruptibly() throws InterruptedException {
+        boolean acquireInterruptibly() throws InterruptedException {
             threads.lockInterruptibly();
-            complete(() -> lockOfAll().tryAcquire(Duration.ofNanos(Long.MAX_VALUE)));
+            return complete(() -> lockOfAll().tryAcquire(Duration.ofNanos(Long.MAX_VALUE)));
         }
 
-        @Override
-        public boolean tryLock() {
+        boolean tryAcquire() {
             return threads.tryLock() ? complete(this::acquireIfFree) : lostToAnotherThread();
         }
 
@@ -123,8 +192,7 @@ public final class GroveLockRegistry implements ExpirableLockRegistry<Lock> {
             return Locks.acquireIfFree(lockOfAll());
         }
 
-        @Override
-        public boolean tryLock(long time, TimeUnit unit) throws InterruptedException {
+        boolean acquireWithin(long time, TimeUnit unit) throws InterruptedException {
             long end = System.nanoTime() + unit.toNanos(time);
             return threads.tryLock(time, unit)
                     ? complete(() -> lockOfAll().tryAcquire(Duration.ofNanos(Math.max(0, end - System.nanoTime()))))
@@ -140,11 +208,7 @@ public final class GroveLockRegistry implements ExpirableLockRegistry<Lock> {
             return false;
         }
 
-        @Override
-        public void unlock() {
-            if (!threads.isHeldByCurrentThread()) {
-                throw new IllegalMonitorStateException("the lock " + znode + " is not held by this thread");
-            }
+        void release() {
             Held last = held;
             boolean isLost = false;
             if (threads.getHoldCount() == 1 && last != null) {
@@ -156,11 +220,6 @@ public final class GroveLockRegistry implements ExpirableLockRegistry<Lock> {
             if (isLost) {
                 throw new ConcurrentModificationException("the lock " + znode + " was lost before it was released");
             }
-        }
-
-        @Override
-        public Condition newCondition() {
-            throw new UnsupportedOperationException("locks of several instances have no conditions");
         }
     }
 }
