@@ -10,19 +10,20 @@ import io.grove.client.recipe.LastingClient;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import net.javacrumbs.shedlock.core.AbstractSimpleLock;
 import net.javacrumbs.shedlock.core.ClockProvider;
+import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
-import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.core.SimpleLock;
 import net.javacrumbs.shedlock.support.LockException;
 
 /**
  * A ShedLock provider, so that a scheduled job runs in one instance at a time. If an instance dies, its lock is
- * released when its session expires, without waiting for {@code lockAtMostFor}. {@code lockAtLeastFor} applies only
- * while the instance runs.
+ * released when its session expires, without waiting for {@code lockAtMostFor}. {@code lockAtLeastFor} is stored in the
+ * ensemble, so it also applies after the instance has exited or died.
  */
-public final class GroveLockProvider implements LockProvider {
+public final class GroveLockProvider implements ExtensibleLockProvider {
     private final LastingClient client;
     private final String path;
     private final ApplicationName name;
@@ -43,37 +44,54 @@ public final class GroveLockProvider implements LockProvider {
     public Optional<SimpleLock> lock(LockConfiguration job) {
         String znode = path + "/" + URLEncoder.encode(job.getName(), UTF_8);
         GroveClient session = client.client();
-        Optional<Held> lock;
         try {
-            lock = Locks.acquireIfFree(new DistributedLock(session, znode).withName(name.toString()));
+            Optional<Held> lock = Locks.acquireIfFree(new DistributedLock(session, znode).withName(name.toString()));
+            if (lock.isEmpty()) {
+                var _ = name.inspect(session, znode);
+                return Optional.empty();
+            }
+            JobRun run = new JobRun(session, znode, lock.get(), name);
+            return run.start(remainingMinimum(job)) ? Optional.of(new JobLock(job, run)) : Optional.empty();
         } catch (GroveException e) {
             throw new LockException("the job " + job.getName() + " is not run: " + e.getMessage(), e);
         }
-        if (lock.isEmpty()) {
-            var _ = name.inspect(session, znode);
-        }
-        return lock.map(held -> new JobLock(job, held));
+    }
+
+    private static Duration remainingMinimum(LockConfiguration job) {
+        return Duration.between(ClockProvider.now(), job.getLockAtLeastUntil());
     }
 
     private static final class JobLock extends AbstractSimpleLock {
-        private final Held held;
+        private final JobRun run;
 
-        JobLock(LockConfiguration job, Held held) {
+        /** Completed by the first of unlocking, extension and expiry, which then decides what happens to the run. */
+        private final CompletableFuture<Void> over = new CompletableFuture<>();
+
+        JobLock(LockConfiguration job, JobRun run) {
             super(job);
-            this.held = held;
-            release(job.getLockAtMostFor());
+            this.run = run;
+            Timers.unlessDone(over, job.getLockAtMostFor(), () -> {
+                if (over.complete(null)) {
+                    run.release();
+                }
+            });
         }
 
         @Override
         protected void doUnlock() {
-            release(Duration.between(ClockProvider.now(), lockConfiguration.getLockAtLeastUntil()));
+            if (over.complete(null)) {
+                run.releaseAfter(remainingMinimum(lockConfiguration));
+            }
         }
 
-        private void release(Duration delay) {
-            if (delay.isNegative() || delay.isZero()) {
-                held.close();
-            } else {
-                Timers.unlessDone(held.ended(), delay, held::close);
+        @Override
+        protected Optional<SimpleLock> doExtend(LockConfiguration job) {
+            try {
+                return run.extend(remainingMinimum(job)) && over.complete(null)
+                        ? Optional.of(new JobLock(job, run))
+                        : Optional.empty();
+            } catch (GroveException e) {
+                throw new LockException("the lock of " + job.getName() + " is not extended: " + e.getMessage(), e);
             }
         }
     }
