@@ -160,7 +160,8 @@ final class StarterMistakes {
     }
 
     private static ConfigurableApplicationContext start(Case one) {
-        List<String> options = new ArrayList<>(List.of("--spring.main.banner-mode=off", "--grove.root=" + one.path()));
+        String root = one.path().isEmpty() ? "/" : one.path();
+        List<String> options = new ArrayList<>(List.of("--spring.main.banner-mode=off", "--grove.root=" + root));
         Map<String, String> settings = one.settings();
         PROPERTIES.forEach((name, property) -> {
             if (settings.containsKey(name)) {

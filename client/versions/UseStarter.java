@@ -12,7 +12,10 @@ class UseStarter {
     public static void main(String[] arguments) throws InterruptedException {
         try (TestMember member = TestMember.start();
                 var context = SpringApplication.run(
-                        UseStarter.class, "--grove.servers[0]=" + member.address(), "--grove.session-timeout=1m")) {
+                        UseStarter.class,
+                        "--grove.servers[0]=" + member.address(),
+                        "--grove.root=/app",
+                        "--grove.session-timeout=1m")) {
             UseClient.writeAndRead(context.getBean(LastingClient.class).client());
             for (String bean :
                     new String[] {"groveHealthIndicator", "groveMetrics", "groveLockRegistry", "groveLockProvider"}) {

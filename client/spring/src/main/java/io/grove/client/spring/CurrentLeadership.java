@@ -23,9 +23,8 @@ public final class CurrentLeadership {
      * @throws IllegalStateException if this thread has not passed a leadership check
      */
     public static Leadership get() {
-        return CURRENT.orElseThrow(() ->
-                new IllegalStateException("this thread is not running a @LeaderOnly method that another bean or Spring"
-                        + " has called; calls within one bean are not checked"));
+        return CURRENT.orElseThrow(() -> new IllegalStateException(
+                "this thread is not running a @LeaderOnly method that has passed the leadership check"));
     }
 
     static @Nullable Object proceed(MethodInvocation call, Leadership leadership) throws Throwable {

@@ -9,6 +9,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import net.javacrumbs.shedlock.core.LockProvider;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -119,9 +120,15 @@ public class GroveAutoConfiguration {
 
         @Configuration(proxyBeanMethods = false)
         @ConditionalOnClass(LockRegistry.class)
+        @ConditionalOnMissingBean(LockRegistry.class)
         static class IntegrationConfiguration {
+            /** Runs at startup even if beans are created lazily. */
             @Bean
-            @ConditionalOnMissingBean(LockRegistry.class)
+            SmartInitializingSingleton groveLockRegistryCheck(GroveProperties properties) {
+                return properties::requireRoot;
+            }
+
+            @Bean
             GroveLockRegistry groveLockRegistry(
                     LastingClient client, GroveProperties properties, ApplicationName name) {
                 return new GroveLockRegistry(client, properties.path("/locks"), name);
@@ -130,9 +137,15 @@ public class GroveAutoConfiguration {
 
         @Configuration(proxyBeanMethods = false)
         @ConditionalOnClass(LockProvider.class)
+        @ConditionalOnMissingBean(LockProvider.class)
         static class ShedLockConfiguration {
+            /** Runs at startup even if beans are created lazily. */
             @Bean
-            @ConditionalOnMissingBean(LockProvider.class)
+            SmartInitializingSingleton groveLockProviderCheck(GroveProperties properties) {
+                return properties::requireRoot;
+            }
+
+            @Bean
             GroveLockProvider groveLockProvider(
                     LastingClient client, GroveProperties properties, ApplicationName name) {
                 return new GroveLockProvider(client, properties.path("/jobs"), name);

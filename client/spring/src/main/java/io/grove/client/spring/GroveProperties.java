@@ -16,7 +16,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param servers the members' addresses, as comma-separated {@code host:port}
  * @param sessionTimeout the session timeout
- * @param root the parent znode of this application's locks and elections
+ * @param root the parent znode of this application's locks and elections, which require it; empty if it is not set
  * @param learnMembers whether the client also connects to members that it discovers from the ensemble
  * @param tls the TLS files; null for plaintext
  * @param tokenFile the file with this application's token, which is reread for each use; null for none
@@ -74,7 +74,7 @@ public record GroveProperties(
     GroveProperties(
             @DefaultValue List<String> servers,
             @DefaultValue("10s") Duration sessionTimeout,
-            @DefaultValue("/spring") String root,
+            @DefaultValue("") String root,
             @DefaultValue("true") boolean learnMembers,
             @Nullable Tls tls,
             @Nullable String tokenFile,
@@ -95,15 +95,31 @@ public record GroveProperties(
         return tls == null ? config : config.withTls(SetupException.check("grove.tls", tls::files));
     }
 
+    /**
+     * Throws {@link SetupException} if the root is missing or wrong. It has no default, because applications that share
+     * a root skip each other's jobs.
+     */
+    Root requireRoot() {
+        if (root.isBlank()) {
+            throw new SetupException("grove.root is missing or empty; set it to a path that only this application uses"
+                    + " for its locks and elections, such as /billing. If instances already run without the setting,"
+                    + " they use /spring");
+        }
+        return SetupException.check("grove.root", () -> new Root(Settings.resolved(root)));
+    }
+
     /** The path of a znode below the root, such as {@code /locks}. Throws {@link SetupException} for a wrong root. */
     String path(String relative) {
-        return SetupException.check("grove.root", () -> root.isEmpty() ? Root.NONE : new Root(Settings.resolved(root)))
-                .whole(relative);
+        return requireRoot().whole(relative);
     }
 
     String electionPath(String election) {
         if (election.isEmpty()) {
             throw new SetupException("the name in @LeaderOnly is empty, so the election would have no path");
+        }
+        if (election.contains("${")) {
+            throw new SetupException("the name in @LeaderOnly(\"" + election + "\") has a placeholder; write a fixed"
+                    + " name, and separate deployments by grove.root");
         }
         return SetupException.check(
                 "the name in @LeaderOnly(\"" + election + "\")", () -> path("/leaders/" + election));

@@ -7,16 +7,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.scope.ScopedObject;
-import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.FactoryBean;
-import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
@@ -29,8 +25,6 @@ import org.springframework.util.ClassUtils;
  * @param type the bean's class, which may inherit the method
  */
 record LeaderOnlyMethod(String bean, Class<?> type, Method method, String election) {
-    private static final Set<String> LIFECYCLE_ANNOTATIONS = Set.of("PostConstruct", "PreDestroy");
-
     /** The annotation of a method, or of one that it overrides. */
     static @Nullable LeaderOnly annotation(Method method) {
         return AnnotatedElementUtils.findMergedAnnotation(method, LeaderOnly.class);
@@ -60,7 +54,8 @@ record LeaderOnlyMethod(String bean, Class<?> type, Method method, String electi
                 .toList();
     }
 
-    private static List<LeaderOnlyMethod> ofType(String name, Class<?> type) {
+    /** The methods of a bean that has this class, or a subclass. */
+    static List<LeaderOnlyMethod> ofType(String name, Class<?> type) {
         if (!AnnotationUtils.isCandidateClass(type, LeaderOnly.class)) {
             return List.of();
         }
@@ -85,7 +80,7 @@ record LeaderOnlyMethod(String bean, Class<?> type, Method method, String electi
         if (Modifier.isPrivate(method.getModifiers()) || Modifier.isStatic(method.getModifiers())) {
             return Optional.of("a proxy cannot intercept a private or static method; make it a public instance method");
         }
-        if (isLifecycleCallback(beans)) {
+        if (new LifecycleCallbacks(beans, bean, type).contains(method)) {
             return Optional.of("Spring calls initialization and destruction methods without the proxy; use"
                     + " @EventListener(ApplicationReadyEvent.class) instead");
         }
@@ -118,42 +113,6 @@ record LeaderOnlyMethod(String bean, Class<?> type, Method method, String electi
                 .flatMap(declaring -> Arrays.stream(declaring.getMethods()))
                 .anyMatch(declared -> declared.getName().equals(method.getName())
                         && declared.getParameterCount() == method.getParameterCount());
-    }
-
-    private boolean isLifecycleCallback(ConfigurableListableBeanFactory beans) {
-        return Arrays.stream(method.getAnnotations())
-                        .anyMatch(other -> LIFECYCLE_ANNOTATIONS.contains(
-                                other.annotationType().getSimpleName()))
-                || (method.getParameterCount() == 0 && callbackNames(beans).anyMatch(method.getName()::equals));
-    }
-
-    private Stream<String> callbackNames(ConfigurableListableBeanFactory beans) {
-        Stream.Builder<String> names = Stream.builder();
-        if (InitializingBean.class.isAssignableFrom(type)) {
-            names.add("afterPropertiesSet");
-        }
-        if (DisposableBean.class.isAssignableFrom(type)) {
-            names.add("destroy");
-        }
-        if (beans.containsBeanDefinition(bean)
-                && beans.getMergedBeanDefinition(bean) instanceof AbstractBeanDefinition definition) {
-            Stream.ofNullable(definition.getInitMethodNames())
-                    .flatMap(Arrays::stream)
-                    .forEach(names);
-            destroyMethodNames(definition).forEach(names);
-        }
-        return names.build();
-    }
-
-    /** Unless a definition names its destruction methods, Spring looks for these. */
-    private List<String> destroyMethodNames(AbstractBeanDefinition definition) {
-        String[] named = definition.getDestroyMethodNames();
-        if (named == null) {
-            return AutoCloseable.class.isAssignableFrom(type) ? List.of("close") : List.of();
-        }
-        return List.of(named).contains(AbstractBeanDefinition.INFER_METHOD)
-                ? List.of("close", "shutdown")
-                : List.of(named);
     }
 
     /** The exception that stops the application. */

@@ -1,7 +1,9 @@
 package io.grove.client.spring;
 
 import io.grove.client.recipe.LeaderElection.Leadership;
+import io.grove.client.spring.SelfCallCheck.Callers;
 import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -12,8 +14,6 @@ import java.util.function.Function;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopConfigException;
 import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
@@ -31,13 +31,13 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 final class LeaderOnlyProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor
         implements SmartInitializingSingleton {
     private static final long serialVersionUID = 1;
-    private static final Logger LOG = LoggerFactory.getLogger(LeaderOnlyProcessor.class);
 
     /** Spring's test framework has this bean if a test replaces beans by mocks, which it does not post-process. */
     private static final String TEST_OVERRIDES =
             "org.springframework.test.context.bean.override.internalBeanOverrideRegistry";
 
     private final transient ConfigurableListableBeanFactory beans;
+    private final transient SelfCallCheck selfCalls;
     private final transient Function<String, Candidacy> campaign;
     private final transient Map<String, Candidacy> candidacies = new ConcurrentHashMap<>();
     private final transient Set<String> guardedBeans = ConcurrentHashMap.newKeySet();
@@ -45,6 +45,7 @@ final class LeaderOnlyProcessor extends AbstractBeanFactoryAwareAdvisingPostProc
     /** @param campaign joins the election with this name; it is called only if a bean has such a method */
     LeaderOnlyProcessor(ConfigurableListableBeanFactory beans, Function<String, Candidacy> campaign) {
         this.beans = beans;
+        this.selfCalls = new SelfCallCheck(beans);
         this.campaign = campaign;
         this.advisor = new DefaultPointcutAdvisor(
                 new AnnotationMatchingPointcut(null, LeaderOnly.class, true), (MethodInterceptor) this::invoke);
@@ -54,10 +55,18 @@ final class LeaderOnlyProcessor extends AbstractBeanFactoryAwareAdvisingPostProc
         setBeforeExistingAdvisors(true);
     }
 
+    /** Rejects a call from a constructor before it runs. */
+    @Override
+    public @Nullable Object postProcessBeforeInstantiation(Class<?> type, String name) {
+        LeaderOnlyMethod.ofType(name, type)
+                .forEach(method -> require(method, selfCalls.obstacle(method, Callers.CONSTRUCTORS)));
+        return null;
+    }
+
     /** Rejects an initialization method before it runs. */
     @Override
     public Object postProcessBeforeInitialization(Object bean, String name) {
-        LeaderOnlyMethod.of(name, bean).forEach(method -> require(method, method.obstacle(beans)));
+        LeaderOnlyMethod.of(name, bean).forEach(this::requireEnforceable);
         return bean;
     }
 
@@ -74,15 +83,15 @@ final class LeaderOnlyProcessor extends AbstractBeanFactoryAwareAdvisingPostProc
             throw methods.getFirst().unenforceable("Spring cannot create a proxy, for example of a final class");
         }
         for (LeaderOnlyMethod method : methods) {
-            require(method, method.obstacle(beans));
+            requireEnforceable(method);
             if (!(proxy instanceof Advised advised && advised.indexOf(Objects.requireNonNull(advisor)) >= 0)) {
                 throw method.unenforceable("the bean already has a proxy that accepts no further checks");
             }
             require(method, method.obstacleIn(proxy));
-            guardedBeans.add(name);
-            if (method.election().contains("${")) {
-                LOG.warn("event=placeholder_not_resolved method={}: the election's name is taken literally", method);
+            if (Proxy.isProxyClass(proxy.getClass())) {
+                require(method, selfCalls.obstacle(method, Callers.BEHIND_INTERFACE_PROXY));
             }
+            guardedBeans.add(name);
             candidacy(method.election());
         }
         return proxy;
@@ -92,7 +101,9 @@ final class LeaderOnlyProcessor extends AbstractBeanFactoryAwareAdvisingPostProc
     @Override
     public void afterSingletonsInstantiated() {
         for (LeaderOnlyMethod method : LeaderOnlyMethod.ofAll(beans)) {
-            require(method, method.obstacle(beans));
+            requireEnforceable(method);
+            // A lazy bean has not joined its election yet, so nothing has checked the path.
+            var _ = beans.getBean(GroveProperties.class).electionPath(method.election());
             if (hasBypassedThisProcessor(method.bean())) {
                 throw method.unenforceable("the bean " + method.bean() + " was registered as an instance, or created"
                         + " before the post-processors, for example because one of them depends on it");
@@ -107,6 +118,12 @@ final class LeaderOnlyProcessor extends AbstractBeanFactoryAwareAdvisingPostProc
                 && !(singleton instanceof FactoryBean)
                 && !guardedBeans.contains(bean)
                 && !beans.containsBean(TEST_OVERRIDES);
+    }
+
+    /** Applies the rules that hold for every kind of proxy. */
+    private void requireEnforceable(LeaderOnlyMethod method) {
+        require(method, method.obstacle(beans));
+        require(method, selfCalls.obstacle(method, Callers.BEHIND_CLASS_PROXY));
     }
 
     private static void require(LeaderOnlyMethod method, Optional<String> obstacle) {

@@ -1,8 +1,6 @@
 package io.grove.client.spring;
 
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -11,8 +9,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
  * Keeps a mistake in the settings from going unnoticed. Without {@code grove.servers} nothing enforces
- * {@link LeaderOnly}, so an application that has such methods and any other setting does not start. One without
- * settings gets a warning for each method.
+ * {@link LeaderOnly}, so an application that has such methods does not start, unless it turns the starter off.
  */
 final class SetupCheck implements BeanPostProcessor, SmartInitializingSingleton {
     private static final Logger LOG = LoggerFactory.getLogger(SetupCheck.class);
@@ -21,7 +18,6 @@ final class SetupCheck implements BeanPostProcessor, SmartInitializingSingleton 
     private final boolean isUnenforced;
     private final boolean hasServers;
     private final List<String> present;
-    private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
     /** Throws {@link SetupException} for a misspelled setting. */
     SetupCheck(ConfigurableListableBeanFactory beans, Settings settings) {
@@ -45,7 +41,7 @@ final class SetupCheck implements BeanPostProcessor, SmartInitializingSingleton 
     @Override
     public Object postProcessBeforeInitialization(Object bean, String name) {
         if (isUnenforced) {
-            LeaderOnlyMethod.of(name, bean).forEach(this::report);
+            LeaderOnlyMethod.of(name, bean).forEach(this::reject);
         }
         return bean;
     }
@@ -53,23 +49,20 @@ final class SetupCheck implements BeanPostProcessor, SmartInitializingSingleton 
     @Override
     public void afterSingletonsInstantiated() {
         if (isUnenforced) {
-            LeaderOnlyMethod.ofAll(beans).forEach(this::report);
+            LeaderOnlyMethod.ofAll(beans).forEach(this::reject);
         }
     }
 
-    private void report(LeaderOnlyMethod method) {
+    private void reject(LeaderOnlyMethod method) {
         if (hasServers) {
             throw method.unenforceable(
                     "grove.servers was not set yet when Spring chose its configuration; set it earlier,"
                             + " and with Spring AOT also during the build");
         }
-        String remedy = "set grove.servers, or set grove.enabled=false to run such methods on every instance";
-        if (!present.isEmpty()) {
-            throw method.unenforceable(
-                    "the application sets " + String.join(", ", present) + ", but not grove.servers; " + remedy);
-        }
-        if (reported.add(method.toString())) {
-            LOG.warn("event=leader_only_not_enforced method={}: it runs on every instance; {}", method, remedy);
-        }
+        String problem = present.isEmpty()
+                ? "the application has no grove.* setting, for example because a profile is not active"
+                : "the application sets " + String.join(", ", present) + ", but not grove.servers";
+        throw method.unenforceable(
+                problem + "; set grove.servers, or set grove.enabled=false to run such methods on every instance");
     }
 }

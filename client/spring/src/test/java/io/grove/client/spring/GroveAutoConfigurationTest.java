@@ -57,7 +57,11 @@ class GroveAutoConfigurationTest {
     }
 
     private ConfigurableApplicationContext start(TestMember member, String name) {
-        return applications.run(Report.class, "grove.servers=" + member.address(), "spring.application.name=" + name);
+        return applications.run(
+                Report.class,
+                "grove.servers=" + member.address(),
+                "grove.root=/app",
+                "spring.application.name=" + name);
     }
 
     private static boolean writes(Report report) {

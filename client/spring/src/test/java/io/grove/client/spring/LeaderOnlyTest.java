@@ -13,6 +13,7 @@ import io.grove.test.GroveTest;
 import io.grove.test.TestMember;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,10 +26,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.MethodBeforeAdvice;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.InitializingBean;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Scope;
 import org.springframework.context.annotation.ScopedProxyMode;
 import org.springframework.core.PriorityOrdered;
@@ -37,7 +40,7 @@ import org.springframework.core.PriorityOrdered;
 @GroveTest
 @Timeout(120)
 class LeaderOnlyTest {
-    private static final String ELECTION = "/spring/leaders/leader";
+    private static final String ELECTION = "/app/leaders/leader";
     private static final String INTERFACE_PROXIES = "spring.aop.proxy-target-class=false";
 
     @RegisterExtension
@@ -53,7 +56,7 @@ class LeaderOnlyTest {
     private ConfigurableApplicationContext start(Class<?> bean, String... settings) {
         return applications.run(
                 bean,
-                Stream.concat(Stream.of("grove.servers=" + member.address()), Stream.of(settings))
+                Stream.concat(Stream.of("grove.servers=" + member.address(), "grove.root=/app"), Stream.of(settings))
                         .toArray(String[]::new));
     }
 
@@ -65,11 +68,10 @@ class LeaderOnlyTest {
 
     @ParameterizedTest
     @CsvSource({
-        "spring.main.lazy-initialization=false, /spring",
-        "spring.main.lazy-initialization=true, /spring",
+        "spring.main.lazy-initialization=false, /app",
+        "spring.main.lazy-initialization=true, /app",
         "grove.root=/billing/, /billing",
-        "grove.root=/, ''",
-        "grove.root=, ''"
+        "grove.root=/, ''"
     })
     void theOnlyInstanceRunsTheFirstCallWithItsFencingToken(String setting, String root) throws Exception {
         Job job = start(Job.class, setting).getBean(Job.class);
@@ -238,8 +240,92 @@ class LeaderOnlyTest {
         public void run() {}
     }
 
+    static class PlaceholderElection {
+        @LeaderOnly("${election}")
+        public void run() {}
+    }
+
+    static class OwnCall {
+        public void tick() {
+            run();
+        }
+
+        @LeaderOnly
+        public void run() {
+            throw new AssertionError("it has run");
+        }
+    }
+
+    static class CallInInitialization implements InitializingBean {
+        @Override
+        public void afterPropertiesSet() {
+            run();
+        }
+
+        @LeaderOnly
+        public void run() {
+            throw new AssertionError("it has run");
+        }
+    }
+
+    static class CallInConstructor extends OwnCall {
+        CallInConstructor() {
+            tick();
+        }
+    }
+
+    /** With a class proxy, the final method runs on the proxy, so its call is checked. */
+    static class Template implements Runnable, Executor {
+        @Override
+        public final void execute(Runnable unused) {
+            run();
+        }
+
+        @Override
+        @LeaderOnly
+        public void run() {
+            throw new AssertionError("it has run");
+        }
+    }
+
+    static class CallThroughProxy {
+        @Autowired
+        @Lazy
+        private CallThroughProxy self;
+
+        public void tick() {
+            self.run();
+        }
+
+        @LeaderOnly
+        public void run() {
+            throw new AssertionError("it has run");
+        }
+    }
+
+    @Test
+    void aFollowerSkipsOwnCallsThatPassTheProxy() {
+        letAnotherLead("other");
+
+        start(CallThroughProxy.class).getBean(CallThroughProxy.class).tick();
+        start(Template.class).getBean(Template.class).execute(() -> {});
+    }
+
+    @Test
+    void anOwnCallIsFoundBeforeTheBeanIsCreated() {
+        assertThatThrownBy(() -> start(OwnCall.class, "spring.main.lazy-initialization=true"))
+                .hasMessageContaining("OwnCall.tick reaches it");
+        assertThatThrownBy(() -> start(CallInConstructor.class))
+                .rootCause()
+                .hasMessageContaining("a constructor of LeaderOnlyTest$CallInConstructor reaches it");
+    }
+
     @ParameterizedTest
     @CsvSource({
+        "OwnCall, true, OwnCall.tick reaches it",
+        "CallInInitialization, true, afterPropertiesSet reaches it",
+        "Template, false, Template.execute reaches it",
+        "PlaceholderElection, true, has a placeholder",
         "FinalMethod, true, final method",
         "PrivateMethod, true, private or static",
         "StaticMethod, true, private or static",
@@ -275,7 +361,7 @@ class LeaderOnlyTest {
     @Test
     void aMissingPermissionIsLoggedAndMayBeGrantedLater() {
         GroveClient client = member.connect();
-        client.create("/spring", null, CreateOptions.persistent().withAcl(Acl.readOnly()))
+        client.create("/app", null, CreateOptions.persistent().withAcl(Acl.readOnly()))
                 .join();
 
         Job job = start(Job.class).getBean(Job.class);
@@ -285,7 +371,7 @@ class LeaderOnlyTest {
                 .asString()
                 .startsWith("ERROR")
                 .contains(ELECTION, "does not allow CREATE");
-        client.delete("/spring").join();
+        client.delete("/app").join();
         await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
             job.run();
             assertThat(job.tokens()).isNotEmpty();

@@ -10,6 +10,9 @@ import io.grove.client.recipe.LastingClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.locks.Lock;
+import net.javacrumbs.shedlock.core.LockProvider;
 import org.assertj.core.api.AbstractStringAssert;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -24,6 +27,8 @@ import org.springframework.context.annotation.Import;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
+import org.springframework.integration.support.locks.DefaultLockRegistry;
+import org.springframework.integration.support.locks.LockRegistry;
 
 /** Which settings turn the starter on, leave it off, or stop the application. No test here connects. */
 class SettingsTest {
@@ -36,6 +41,7 @@ class SettingsTest {
     /** Beans are created lazily, so that there is no client: the addresses are not real. */
     private ClientConfig config(String... settings) {
         applications.variables.put("SPRING_MAIN_LAZYINITIALIZATION", "true");
+        applications.variables.put("GROVE_ROOT", "/billing");
         ConfigurableApplicationContext application = applications.run(Applications.Empty.class, settings);
         assertThat(application.getBeanFactory().containsSingleton("groveClient"))
                 .isFalse();
@@ -126,18 +132,40 @@ class SettingsTest {
     }
 
     @Test
-    void withoutSettingsTheStarterIsOffAndWarnsOfEachMethod() {
+    void anApplicationWithAJobAndNoSettingsDoesNotStart() {
         for (String other : new String[] {"GROVE_HOME", "GROVE_PORT", "GROVE_SERVICE_HOST", "GROVE_JAVA_OPTS"}) {
             applications.variables.put(other, "x");
         }
 
-        assertThat(applications.run(Job.class).getBeanNamesForType(LastingClient.class))
-                .isEmpty();
-        assertThat(applications.log)
-                .singleElement()
-                .asString()
-                .startsWith("WARN")
-                .contains("Job.run");
+        assertFailure(() -> applications.run(Job.class))
+                .contains("Job.run", "no grove.* setting", "grove.enabled=false");
+    }
+
+    /** With its own locks, an application needs the root only for elections. */
+    static class OwnLocks {
+        @Bean
+        LockRegistry<Lock> registry() {
+            return new DefaultLockRegistry();
+        }
+
+        @Bean
+        LockProvider provider() {
+            return _ -> Optional.empty();
+        }
+    }
+
+    @Import({OwnLocks.class, Job.class})
+    static class OnlyElections {}
+
+    @Test
+    void locksAndElectionsRequireARoot() {
+        applications.variables.put("SPRING_MAIN_LAZYINITIALIZATION", "true");
+        String servers = "grove.servers=a:1";
+
+        assertFailure(() -> applications.run(OnlyElections.class, servers)).contains("grove.root is missing");
+        assertFailure(() -> applications.run(Applications.Empty.class, servers)).contains("grove.root is missing");
+        assertFailure(() -> applications.run(Job.class, servers, "grove.root=")).contains("grove.root is missing");
+        assertThat(applications.run(OwnLocks.class, servers).isActive()).isTrue();
     }
 
     @ParameterizedTest
@@ -166,7 +194,7 @@ class SettingsTest {
     @CsvSource({
         "grove.sesion-timeout=1s, did you mean grove.session-timeout?",
         "grove.session.timeout=1s, did you mean grove.session-timeout?",
-        "grove.roots=/billing, did you mean grove.root?",
+        "grove.zones=east, did you mean grove.zone?",
         "grove.tls.ca[0]=ca.crt, did you mean grove.tls.ca?",
         "grove.session-timeout=10, grove.session-timeout is invalid",
         "grove.auth-file=no-such-file, no-such-file: there is no such file",
