@@ -311,6 +311,19 @@ final class Draft {
         return znode;
     }
 
+    /** Makes an existing container persistent. */
+    Znode makePersistent(ZnodePath path) {
+        Trail trail = Objects.requireNonNull(tree.trail(path), "PARENT_EXISTS");
+        Znode old = trail.znode();
+        Znode znode = old.asPersistent();
+        tree = trail.with(znode);
+        contentDigest += StateDigest.metadata(path, znode) - StateDigest.metadata(path, old);
+        footprint = footprint
+                .plus(old.kind(), -HeapBytes.ofZnode(path, old))
+                .plus(znode.kind(), HeapBytes.ofZnode(path, znode));
+        return znode;
+    }
+
     /** Updates the state's estimated heap size when a part of a znode changes its size. */
     private void resize(Znode znode, long bytesBefore, long bytesAfter) {
         footprint = footprint.plus(znode.kind(), bytesAfter - bytesBefore);

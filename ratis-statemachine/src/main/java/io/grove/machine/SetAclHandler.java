@@ -15,7 +15,7 @@ import io.grove.tree.ZnodePath;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sets an ACL. Only {@code aversion} changes, and no watch fires. The checks are, in this order: grant, ACL validity,
+ * Sets an ACL. It raises only {@code aversion}, and no watch fires. The checks are, in this order: grant, ACL validity,
  * znode, ADMIN on it, version.
  */
 final class SetAclHandler implements Handler<Command.SetAcl> {
@@ -54,7 +54,9 @@ final class SetAclHandler implements Handler<Command.SetAcl> {
                     .at(draft, path);
         }
         boolean isGuarded = path.equals(SystemPaths.ZOOKEEPER) && draft.policy().entries() > 0;
-        Result result = new Result.AclSet(draft.setAcl(path, acl).stat());
+        Znode written = draft.setAcl(path, acl);
+        Result result =
+                new Result.AclSet(Containers.afterWrite(draft, path, written).stat());
         Rejection unsafe = isGuarded ? Safeguards.rejection(draft) : null;
         return unsafe == null ? result : unsafe.at(draft, path);
     }

@@ -50,6 +50,7 @@ final class SetDataHandler implements Handler<Command.SetData> {
         if (!setData.expected().isMetBy(znode)) {
             return Rejection.badVersion(path, znode, setData.expected()).at(draft, path);
         }
-        return new Result.DataSet(draft.setData(trail, setData.data()).stat());
+        Znode written = draft.setData(trail, setData.data());
+        return new Result.DataSet(Containers.afterWrite(draft, path, written).stat());
     }
 }

@@ -298,6 +298,11 @@ public final class Znode {
         return new Znode(this, attributes, dataAfter, rewriteAfter, family);
     }
 
+    /** This znode, which must be a container, as a persistent znode. */
+    public Znode asPersistent() {
+        return new Znode(this, attributes.asPersistent(), data, rewrite, family);
+    }
+
     /** This znode with a new access control list. */
     Znode withAcl(Acl aclAfter) {
         return new Znode(this, attributes.withAcl(aclAfter), data, rewrite, family);

@@ -33,6 +33,10 @@ record ZnodeAttributes(NodeKind kind, SessionId owner, long ttlMs, Acl acl, long
         return kind == NodeKind.PERSISTENT && aversion == 0 && acl.isOpen() ? PLAIN : this;
     }
 
+    ZnodeAttributes asPersistent() {
+        return new ZnodeAttributes(NodeKind.PERSISTENT, SessionId.NONE, 0, acl, aversion).canonical();
+    }
+
     ZnodeAttributes withAcl(Acl aclAfter) {
         return new ZnodeAttributes(kind, owner, ttlMs, aclAfter, aversion + 1);
     }

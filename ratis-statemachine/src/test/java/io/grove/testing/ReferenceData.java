@@ -2,6 +2,7 @@ package io.grove.testing;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.grove.tree.NodeKind;
 import io.grove.tree.Stat;
 import java.math.BigInteger;
 import java.util.OptionalLong;
@@ -46,6 +47,24 @@ final class ReferenceData {
                 old.dataLength(),
                 old.numChildren(),
                 old.kind(),
+                old.ttlMs());
+    }
+
+    /** The stat after a write, which may make a container persistent. */
+    static Stat written(Stat old, long mzxid, long mtimeMs, int dataLength, boolean persists) {
+        return new Stat(
+                old.czxid(),
+                mzxid,
+                old.pzxid(),
+                old.ctimeMs(),
+                mtimeMs,
+                old.version(),
+                old.cversion(),
+                old.aversion(),
+                old.ephemeralOwner(),
+                dataLength,
+                old.numChildren(),
+                persists && old.kind() == NodeKind.CONTAINER ? NodeKind.PERSISTENT : old.kind(),
                 old.ttlMs());
     }
 }

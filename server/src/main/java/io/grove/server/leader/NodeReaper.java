@@ -5,6 +5,7 @@ import io.grove.command.Command;
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
 import io.grove.server.time.LogClock;
+import io.grove.tree.NodeKind;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
@@ -77,6 +78,10 @@ public final class NodeReaper {
         List<Command.Reap> reaps = new ArrayList<>();
         for (ZnodePath path : index.due(nowMs, proposalsPerSweep)) {
             Znode znode = state.tree().find(path);
+            if (znode != null && znode.kind() == NodeKind.PERSISTENT) {
+                index.forget(path); // A write has made the container persistent.
+                continue;
+            }
             long endMs = znode == null ? 0 : ReapIndex.endMs(znode) + clock.skippedSinceMs(znode.mtimeMs());
             if (endMs > nowMs) {
                 index.checkAgain(path, endMs);

@@ -174,7 +174,7 @@ final class ReapIndex {
         queue.add(due);
     }
 
-    private void forget(ZnodePath path) {
+    void forget(ZnodePath path) {
         Due due = byPath.remove(path);
         if (due != null) {
             queue.remove(due);

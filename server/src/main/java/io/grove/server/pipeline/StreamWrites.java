@@ -6,6 +6,7 @@ import io.grove.machine.Applied;
 import io.grove.machine.Denials;
 import io.grove.machine.StandIn;
 import io.grove.server.request.CheckedRequest;
+import io.grove.server.request.ClientKind;
 import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply;
 import io.grove.server.request.Request;
@@ -126,7 +127,7 @@ final class StreamWrites {
         Command sent = throttling != null && throttling.isHopeless()
                 ? REJECTED.command()
                 : RequestRules.owned(write.command(), connection.sessionId());
-        Caller caller = state.current().access().withoutUnnamedGroups(connection.caller());
+        Caller caller = loggedCaller();
         // If the write seems to lack a permission, check it with a dry run first. Skip that for a resent write that is
         // already applied: it gets its recorded result.
         if (bill.needsTrial() && rejection == null && writeNumber > lastWriteNumber) {
@@ -146,6 +147,11 @@ final class StreamWrites {
             outcome.reply(applied, bill);
         });
         return null;
+    }
+
+    private Caller loggedCaller() {
+        Caller caller = state.current().access().withoutUnnamedGroups(connection.caller());
+        return connection.kind() == ClientKind.ZOOKEEPER ? caller.with(Caller.ZOOKEEPER_PROTOCOL) : caller;
     }
 
     /** Determines the response to one write. */

@@ -75,6 +75,18 @@ class NodeReaperTest {
     }
 
     @Test
+    void forgetsAContainerThatAWriteHasMadePersistent() {
+        apply(new Command.RaiseFeatureLevel(FeatureLevel.KNOWN));
+        createSpent("/spent");
+        apply(new Command.SetAcl(new ZnodePath("/spent"), Acl.WORLD_READ, OptionalLong.empty()));
+
+        reaper.sweep(state);
+
+        assertThat(proposed).isEmpty();
+        assertThat(reaper.size()).isZero();
+    }
+
+    @Test
     void aContainerMayBeEmptyForAWhile() {
         NodeReaper delayed = new NodeReaper(new LogClock(time), 100, 60_000, proposed::add);
         createSpent("/spent");

@@ -12,6 +12,7 @@ import io.grove.client.GroveException;
 import io.grove.client.GroveException.Facts;
 import io.grove.client.GroveException.Reason;
 import io.grove.client.Identity;
+import io.grove.client.NodeKind;
 import io.grove.client.Operation;
 import io.grove.client.ReadOptions;
 import io.grove.client.ScannedZnode;
@@ -147,7 +148,9 @@ public final class Plan {
                 create(path, content);
                 continue;
             }
-            if (content.isGiven() && !Arrays.equals(znode.data(), content.data())) {
+            if (content.isGiven()
+                    && (!Arrays.equals(znode.data(), content.data())
+                            || (isContainer(znode) && znode.stat().dataLength() > 0))) {
                 changes.add(new Change(Kind.SET, path, znode.data(), content.data()));
                 operations.add(Operation.set(path, content.data(), new SetOptions(version(znode), mzxid(znode))));
                 noteOrigin(path, content.acl() == null ? acls.get(path) : content.acl());
@@ -156,6 +159,11 @@ public final class Plan {
                 planAclChange(znode, acls.get(path), resolved(content.acl()));
             }
         }
+    }
+
+    /** A container would vanish with its data and ACL, so these are set even if equal, which makes it persistent. */
+    private static boolean isContainer(ScannedZnode znode) {
+        return znode.stat().kind() == NodeKind.CONTAINER;
     }
 
     private void create(String path, Content content) throws InterruptedException {
@@ -201,7 +209,8 @@ public final class Plan {
         if (before == null) {
             throw SubtreeAcls.changed(znode.path());
         }
-        if (!SubtreeAcls.areAlike(before, after)) {
+        boolean mayVanish = isContainer(znode) && !after.equals(Acl.open()) && !SubtreeAcls.isHidden(after);
+        if (!SubtreeAcls.areAlike(before, after) || mayVanish) {
             if (SubtreeAcls.isHidden(after)) {
                 throw hidden(znode.path(), "");
             }

@@ -31,6 +31,7 @@ import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.proto.CheckVersionRequest;
 import org.apache.zookeeper.proto.CreateRequest;
 import org.apache.zookeeper.proto.CreateTTLRequest;
+import org.apache.zookeeper.proto.DeleteRequest;
 import org.apache.zookeeper.proto.ExistsRequest;
 import org.apache.zookeeper.proto.GetACLRequest;
 import org.apache.zookeeper.proto.GetACLResponse;
@@ -38,6 +39,8 @@ import org.apache.zookeeper.proto.GetDataRequest;
 import org.apache.zookeeper.proto.GetDataResponse;
 import org.apache.zookeeper.proto.GetSASLRequest;
 import org.apache.zookeeper.proto.MultiHeader;
+import org.apache.zookeeper.proto.SetACLRequest;
+import org.apache.zookeeper.proto.SetDataRequest;
 import org.apache.zookeeper.proto.SetSASLResponse;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -96,6 +99,23 @@ final class StandaloneMemberTest {
         Record request = new CreateTTLRequest("/" + mode + ttl, new byte[0], Ids.OPEN_ACL_UNSAFE, mode.toFlag(), ttl);
 
         assertThat(ask(OpCode.createTTL, request).header().getErr()).isEqualTo(expected.intValue());
+    }
+
+    @Test
+    void aContainerIsDeletedAlthoughItsDataAndAclWereSet() {
+        ask(
+                OpCode.createContainer,
+                new CreateRequest("/box", null, Ids.OPEN_ACL_UNSAFE, CreateMode.CONTAINER.toFlag()));
+        ask(OpCode.setData, new SetDataRequest("/box", new byte[1], -1));
+        ask(OpCode.setACL, new SetACLRequest("/box", Ids.OPEN_ACL_UNSAFE, -1));
+        create("/box/child", "", Ids.OPEN_ACL_UNSAFE);
+        ask(OpCode.delete, new DeleteRequest("/box/child", -1));
+
+        await().atMost(TestEnsemble.LONG)
+                .until(() -> ask(OpCode.exists, new ExistsRequest("/box", false))
+                                .header()
+                                .getErr()
+                        == Code.NONODE.intValue());
     }
 
     @Test

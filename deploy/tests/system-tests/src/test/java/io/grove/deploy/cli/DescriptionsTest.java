@@ -51,6 +51,23 @@ class DescriptionsTest {
     }
 
     @Test
+    void applyMakesAContainerPersistentEvenIfItsContentIsUnchanged() throws Exception {
+        owner.ok("create", "-c", "/team-data", "v");
+        owner.ok("create", "-c", "/team-acl", "--acl=ip:127.0.0.1:rwcda");
+        owner.ok("create", "-c", "/team-plain");
+
+        owner.ok("apply", "-f", saved("""
+                /team-data: v
+                /team-acl: {.: {acl: "ip:127.0.0.1:rwcda"}}
+                /team-plain: {}
+                """));
+
+        assertThat(owner.ok("stat", "/team-data")).contains("persistent");
+        assertThat(owner.ok("stat", "/team-acl")).contains("persistent");
+        assertThat(owner.ok("stat", "/team-plain")).contains("container");
+    }
+
+    @Test
     void descriptionPreservesAcls() throws Exception {
         owner.ok("create", "-p", "/lists/fixed/child", "1");
         owner.ok("create", "/lists/secret", "2", "--acl=auth::rwcda");

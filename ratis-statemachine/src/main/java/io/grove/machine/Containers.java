@@ -1,0 +1,28 @@
+package io.grove.machine;
+
+import io.grove.command.Feature;
+import io.grove.command.FeatureLevel;
+import io.grove.tree.Caller;
+import io.grove.tree.NodeKind;
+import io.grove.tree.Znode;
+import io.grove.tree.ZnodePath;
+
+/**
+ * Makes a container persistent when its data or ACL is set. Locks create their missing ancestors as containers, so
+ * whoever configures a znode cannot know whether it is one. Writes of ZooKeeper clients leave a container as it is, as in
+ * ZooKeeper.
+ */
+final class Containers {
+    private static final Feature PERSISTING =
+            new Feature("making a container persistent", FeatureLevel.SESSION_SECRETS);
+
+    private Containers() {}
+
+    /** Applies the rule to a znode whose data or ACL the command has just set, and returns the resulting znode. */
+    static Znode afterWrite(Draft draft, ZnodePath path, Znode znode) {
+        boolean persists = znode.kind() == NodeKind.CONTAINER
+                && draft.has(PERSISTING)
+                && !draft.access().caller().identities().contains(Caller.ZOOKEEPER_PROTOCOL);
+        return persists ? draft.makePersistent(path) : znode;
+    }
+}
