@@ -19,10 +19,10 @@ case "${BACKUP_MODE:-}" in
       exit
     fi
     # Delete the files of the previous attempt, so that retries of this job do not fill the volume.
-    [[ ! -e /tmp/attempt ]] || rm -f "$(</tmp/attempt)"{,.part,.damaged}
+    [[ ! -e /tmp/attempt ]] || rm -f "$(</tmp/attempt)"{,.*.part,.damaged}
     ;;
 esac
-find . -maxdepth 1 -name "$BACKUP_NAME-*.grove.part" -mmin +1440 -delete
+find . -maxdepth 1 -name "$BACKUP_NAME-*.grove*.part" -mmin +1440 -delete
 file="$BACKUP_NAME-$(date -u +%Y%m%dT%H%M%SZ).grove"
 [[ "${BACKUP_MODE:-}" != first ]] || echo "$file" >/tmp/attempt
 grove backup "$file" --wait=2m --timeout=2m

@@ -1,5 +1,6 @@
 package io.grove.server.backup;
 
+import io.grove.api.internal.file.PartFile;
 import io.grove.file.Fsync;
 import io.grove.file.PrivateFiles;
 import io.grove.machine.MachineState;
@@ -141,21 +142,18 @@ final class BackupDirectory {
     /** Writes a backup, and checks what is on the disk. */
     Backup write(MachineState state, Optional<UUID> ensemble, Instant now) throws IOException {
         Path file = fileAt(now);
-        // The name is fixed, so that a partial file left by a killed member is reused.
-        Path part = directory.resolve(
-                cluster + "-" + member + ensemble.map(id -> "-" + id).orElse("") + ".part");
-        try {
+        // The stem has no time, so that the partial file of a killed member is deleted.
+        Path stem = directory.resolve(
+                cluster + "-" + member + ensemble.map(id -> "-" + id).orElse(""));
+        try (PartFile part = PartFile.create(stem, PrivateFiles.fileAttributes(stem))) {
             long written = written(state, ensemble, part);
-            if (checksum(part) != written) {
-                throw new IOException("the data read back from " + part + " differs from what was written");
+            if (checksum(part.path()) != written) {
+                throw new IOException("the data read back from " + part.path() + " differs from what was written");
             }
-            // Never replaces an existing file, which may belong to another ensemble.
-            Files.move(part, file);
-        } finally {
-            Files.deleteIfExists(part);
+            part.complete(String.valueOf(file.getFileName()));
+        } catch (PartFile.DirectorySyncException e) {
+            warnNotSynced(e);
         }
-        // The new backup's directory entry has to be on the disk before an older backup is deleted.
-        syncDirectory();
         return new Backup(file, now, new SnapshotOrigin(ensemble, state.zxid()), EmptyState.matches(state));
     }
 
@@ -163,21 +161,22 @@ final class BackupDirectory {
         try {
             Fsync.sync(directory);
         } catch (IOException e) {
-            // Some network file systems cannot fsync a directory. The backup exists, so older backups must still be
-            // deleted.
-            LOG.warn("event=backup_folder_not_forced folder={} reason=\"{}\"", directory, e.toString());
+            warnNotSynced(e);
         }
     }
 
-    private long written(MachineState state, Optional<UUID> ensemble, Path part) throws IOException {
+    /** Some network file systems cannot fsync a directory. The backup exists, so older backups must still be deleted. */
+    private void warnNotSynced(IOException e) {
+        LOG.warn("event=backup_folder_not_forced folder={} reason=\"{}\"", directory, e.toString());
+    }
+
+    private long written(MachineState state, Optional<UUID> ensemble, PartFile part) throws IOException {
         CRC32C checksum = new CRC32C();
-        try (OutputStream out = new BufferedOutputStream(
-                new FreeSpaceGuard(
-                        new CheckedOutputStream(Files.newOutputStream(PrivateFiles.ensureFile(part)), checksum)),
-                1 << 16)) {
-            SnapshotWriter.write(state, ensemble, out);
-        }
-        Fsync.sync(part);
+        OutputStream out =
+                new BufferedOutputStream(new FreeSpaceGuard(new CheckedOutputStream(part.out(), checksum)), 1 << 16);
+        SnapshotWriter.write(state, ensemble, out);
+        out.flush();
+        part.sync();
         return checksum.getValue();
     }
 

@@ -10,7 +10,6 @@ import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
 import io.grove.client.UserSecret;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -100,14 +99,8 @@ abstract class NewSecrets extends PolicyCommand {
                 if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
                     throw wrongUsage(file + " exists; a secret is never overwritten");
                 }
-                byte[] line = ("digest:" + user + ":" + secret.text() + "\n").getBytes(StandardCharsets.UTF_8);
-                files.add(new NewFile(file)
-                        .write(
-                                out -> {
-                                    out.write(line);
-                                    return file;
-                                },
-                                OwnerOnly.file()));
+                new NewFile(file).create("digest:" + user + ":" + secret.text() + "\n", OwnerOnly.file());
+                files.add(file);
             });
         } catch (RuntimeException e) {
             delete(files);

@@ -1,13 +1,15 @@
 package io.grove.cli.certs;
 
 import io.grove.api.internal.platform.Platform;
+import io.grove.api.internal.text.SavedText;
 import io.grove.cli.certs.CertsException.Reason;
 import io.grove.cli.file.NewFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
@@ -17,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * A directory with a CA and the certificates that it has signed: {@code ca.crt} and {@code ca.key}, and
@@ -36,8 +39,14 @@ public final class CertificateFolder {
     static final String PUBLIC = "rw-r--r--";
     static final String SECRET = "rw-------";
 
+    private static final String LOCK_FILE = ".lock";
+
     private final Path directory;
     private final Clock clock;
+
+    private interface Change {
+        void run() throws CertsException;
+    }
 
     /** Does not access the directory yet. */
     public CertificateFolder(Path directory, Clock clock) {
@@ -91,7 +100,7 @@ public final class CertificateFolder {
             throw new CertsException(
                     Reason.UNUSABLE, "the directory " + directory + " can't be made: " + e.getMessage());
         }
-        write(AUTHORITY, CertifiedKey.authority(clock.instant()));
+        create(AUTHORITY, CertifiedKey.authority(clock.instant()));
     }
 
     /** Issues a certificate and its key. */
@@ -100,7 +109,7 @@ public final class CertificateFolder {
                 + " delete it and its key";
         rejectExisting(certificate(name), advice);
         rejectExisting(key(name), advice);
-        write(name, authority().issue(holder, clock.instant(), Duration.ofDays(days)));
+        create(name, authority().issue(holder, clock.instant(), Duration.ofDays(days)));
     }
 
     static void rejectExisting(Path file, String advice) throws CertsException {
@@ -153,7 +162,11 @@ public final class CertificateFolder {
                             + old.getIssuerX500Principal().getName());
         }
         Holder holder = hosts.isEmpty() ? Holder.of(old) : Holder.of(old).at(hosts);
-        write(name, authority.issue(holder, clock.instant(), Duration.ofDays(days)));
+        CertifiedKey made = authority.issue(holder, clock.instant(), Duration.ofDays(days));
+        exclusively(() -> {
+            write(key(name), Pem.of(made.key()), SECRET);
+            write(certificate(name), Pem.of(List.of(made.certificate())), PUBLIC);
+        });
     }
 
     private static boolean isFrom(X509Certificate authority, X509Certificate certificate) {
@@ -167,14 +180,19 @@ public final class CertificateFolder {
 
     /** Creates a new CA, which signs from now on. Earlier CAs stay in {@code ca.crt}, so they remain trusted. */
     public void renewAuthority() throws CertsException {
+        Path file = authorityFile();
+        exclusively(() -> addAuthority(file));
+    }
+
+    private void addAuthority(Path file) throws CertsException {
         Instant now = clock.instant();
         CertifiedKey next = CertifiedKey.authority(now);
         List<X509Certificate> trusted = new ArrayList<>(List.of(next.certificate()));
-        Pem.certificates(authorityFile()).stream()
+        Pem.certificates(file).stream()
                 .filter(old -> old.getNotAfter().toInstant().isAfter(now))
                 .forEach(trusted::add);
         // Writes ca.crt before the key, so that it always contains the certificate of the current key.
-        write(certificate(AUTHORITY), Pem.of(trusted), PUBLIC);
+        write(file, Pem.of(trusted), PUBLIC);
         write(key(AUTHORITY), Pem.of(next.key()), SECRET);
     }
 
@@ -182,6 +200,11 @@ public final class CertificateFolder {
      * Removes all but the signing CA from {@code ca.crt}, once that CA has issued all certificates in the directory.
      */
     public void finishAuthority() throws CertsException {
+        Path file = authorityFile();
+        exclusively(() -> removeOldAuthorities(file));
+    }
+
+    private void removeOldAuthorities(Path file) throws CertsException {
         CertifiedKey present = authority();
         for (String name : names()) {
             if (!isFrom(
@@ -192,7 +215,7 @@ public final class CertificateFolder {
                                 + " and its files have to reach the members and clients");
             }
         }
-        write(certificate(AUTHORITY), Pem.of(List.of(present.certificate())), PUBLIC);
+        write(file, Pem.of(List.of(present.certificate())), PUBLIC);
     }
 
     private CertifiedKey authority() throws CertsException {
@@ -216,21 +239,33 @@ public final class CertificateFolder {
         return file;
     }
 
-    /** Writes the key first, so that it exists when the certificate appears. */
-    private void write(String name, CertifiedKey made) throws CertsException {
-        write(key(name), Pem.of(made.key()), SECRET);
-        write(certificate(name), Pem.of(List.of(made.certificate())), PUBLIC);
+    /**
+     * Writes the key first, so that it exists when the certificate appears. Of two commands for one name, only the one
+     * that creates the key continues.
+     */
+    private void create(String name, CertifiedKey made) throws CertsException {
+        store(key(name), file -> file.create(Pem.of(made.key()), attributes(SECRET)));
+        store(certificate(name), file -> file.create(Pem.of(List.of(made.certificate())), attributes(PUBLIC)));
+    }
+
+    /** Runs a change of existing files under a lock, so that two commands cannot mix their keys and certificates. */
+    private void exclusively(Change change) throws CertsException {
+        Path file = directory.resolve(LOCK_FILE);
+        try (FileChannel lock = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            var _ = lock.lock();
+            change.run();
+        } catch (IOException e) {
+            throw new CertsException(Reason.UNUSABLE, "cannot lock " + file + ": " + SavedText.fault(e));
+        }
     }
 
     static void write(Path file, String text, String permissions) throws CertsException {
+        store(file, target -> target.replace(text, attributes(permissions)));
+    }
+
+    private static void store(Path file, Consumer<NewFile> writing) throws CertsException {
         try {
-            new NewFile(file)
-                    .write(
-                            out -> {
-                                out.write(text.getBytes(StandardCharsets.US_ASCII));
-                                return text;
-                            },
-                            attributes(permissions));
+            writing.accept(new NewFile(file));
         } catch (UncheckedIOException e) {
             throw new CertsException(Reason.UNUSABLE, String.valueOf(e.getMessage()));
         } catch (UnsupportedOperationException e) {

@@ -1,6 +1,5 @@
 package io.grove.cli.context;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.grove.api.internal.text.HomeDirectory;
@@ -90,10 +89,7 @@ public record ContextFile(Path path) {
                 String text = text(after);
                 // Preserves a symbolic link by replacing its target.
                 Path file = Files.exists(path) ? path.toRealPath() : path;
-                new NewFile(file).write(out -> {
-                    out.write(text.getBytes(UTF_8));
-                    return text;
-                });
+                new NewFile(file).replace(text);
                 return after;
             }
         } catch (UncheckedIOException e) {

@@ -1,10 +1,6 @@
 package io.grove.cli.file;
 
-import java.io.IOException;
 import java.nio.file.FileSystems;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
-import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 
@@ -23,14 +19,6 @@ public final class OwnerOnly {
     /** The attributes of a new directory. */
     public static FileAttribute<?>[] directory() {
         return permissions("rwx------");
-    }
-
-    /** Writes a file. If it exists, it keeps its permissions. */
-    public static void write(Path file, byte[] content) throws IOException {
-        if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-            Files.createFile(file, file());
-        }
-        Files.write(file, content);
     }
 
     private static FileAttribute<?>[] permissions(String text) {

@@ -112,7 +112,7 @@ public record BackupDestination(Path path) {
     /** Writes the backup. Throws {@link UncheckedIOException} unless all of it was written. */
     <T> T write(Content<T> content) {
         if (!isStream()) {
-            return new NewFile(path).write(out -> packed(content, out), OwnerOnly.file());
+            return new NewFile(path).create(out -> packed(content, out), OwnerOnly.file());
         }
         try {
             if (isStandardOutput()) {

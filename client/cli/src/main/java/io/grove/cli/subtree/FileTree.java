@@ -1,5 +1,6 @@
 package io.grove.cli.subtree;
 
+import io.grove.api.internal.file.PartFile;
 import io.grove.api.internal.platform.Platform;
 import io.grove.cli.file.OwnerOnly;
 import io.grove.client.ScannedZnode;
@@ -12,6 +13,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -38,6 +40,12 @@ public final class FileTree {
         if (parent == null || !Files.isDirectory(parent)) {
             throw new IOException("there is no directory for " + to);
         }
+        ScannedZnode top = from.znodes().get("");
+        if (top != null && top.stat().numChildren() == 0) {
+            writeFile(top, to);
+            return;
+        }
+        // A directory needs no PartFile: a rename never replaces a directory that has files.
         Path partial = Files.createTempDirectory(parent, ".grove-part");
         try {
             Path copy = partial.resolve("copy");
@@ -51,6 +59,13 @@ public final class FileTree {
             throw new IOException("no file can be named " + e.getInput() + "; nothing was copied", e);
         } finally {
             delete(partial);
+        }
+    }
+
+    private static void writeFile(ScannedZnode znode, Path to) throws IOException {
+        try (PartFile part = PartFile.create(to, OwnerOnly.file())) {
+            part.out().write(Objects.requireNonNullElse(znode.data(), new byte[0]));
+            part.complete(String.valueOf(to.getFileName()));
         }
     }
 

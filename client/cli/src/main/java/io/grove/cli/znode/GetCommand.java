@@ -8,7 +8,7 @@ import io.grove.cli.Output;
 import io.grove.cli.OutputFormat;
 import io.grove.cli.SafeText;
 import io.grove.cli.file.FileAccess;
-import io.grove.cli.file.OwnerOnly;
+import io.grove.cli.file.OutputFile;
 import io.grove.cli.program.Terminals;
 import io.grove.cli.subtree.Exposure;
 import io.grove.client.GroveReader;
@@ -113,7 +113,7 @@ public final class GetCommand extends ReaderCommand {
         byte[] bytes = data == null ? new byte[0] : data;
         try {
             if (to != null) {
-                OwnerOnly.write(to, bytes);
+                new OutputFile(to).write(bytes);
             } else {
                 OutputStream out = source().bytesOut();
                 out.write(forStandardOutput(bytes));

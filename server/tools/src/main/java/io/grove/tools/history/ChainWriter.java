@@ -1,7 +1,8 @@
 package io.grove.tools.history;
 
+import io.grove.api.internal.file.Leftovers;
+import io.grove.api.internal.file.PartFile;
 import io.grove.cli.file.OwnerOnly;
-import io.grove.cli.file.PartFile;
 import io.grove.cli.past.PastBackups.Plan;
 import io.grove.codec.FormatException;
 import io.grove.history.CommandFile;
@@ -85,8 +86,8 @@ final class ChainWriter implements Replay.Listener, AutoCloseable {
         this.lines = lines;
         this.directory = created(
                 BackupChain.newestTimeline(Files.createDirectories(plan.folder(), OwnerOnly.directory()), ensemble));
-        Files.deleteIfExists(directory.resolve("full" + PartFile.SUFFIX));
-        Files.deleteIfExists(directory.resolve("commands" + PartFile.SUFFIX));
+        Leftovers.delete(directory.resolve("full"));
+        Leftovers.delete(directory.resolve("commands"));
     }
 
     private Path created(Path timeline) throws IOException {
@@ -136,7 +137,7 @@ final class ChainWriter implements Replay.Listener, AutoCloseable {
             return;
         }
         if (pending == null) {
-            PartFile file = new PartFile(directory.resolve("commands"), OwnerOnly.file());
+            PartFile file = PartFile.create(directory.resolve("commands"), OwnerOnly.file());
             try {
                 pending = new Pending(file, new CommandFile(file.out(), ensemble, written), written);
             } catch (IOException e) {
@@ -202,7 +203,7 @@ final class ChainWriter implements Replay.Listener, AutoCloseable {
     private void backUp(Mark mark, MachineState state, long commandBytesThen) {
         long begin = System.nanoTime();
         String name = BackupChain.name(mark);
-        try (PartFile file = new PartFile(directory.resolve("full"), OwnerOnly.file())) {
+        try (PartFile file = PartFile.create(directory.resolve("full"), OwnerOnly.file())) {
             SnapshotWriter.write(state, Optional.of(ensemble), file.out());
             base = new Base(mark, file.complete(name), commandBytesThen);
             backupFault = null;
@@ -236,7 +237,7 @@ final class ChainWriter implements Replay.Listener, AutoCloseable {
         try (file) {
             commands.close();
         } catch (IOException e) {
-            // Ignore the failure: nothing reads the abandoned partial file, and the next file replaces it.
+            // Ignore the failure: nothing reads the abandoned partial file, and the next file deletes it.
         }
     }
 

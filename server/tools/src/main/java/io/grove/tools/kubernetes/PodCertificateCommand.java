@@ -3,10 +3,12 @@ package io.grove.tools.kubernetes;
 import io.grove.cli.GroveCli;
 import io.grove.cli.certs.CertsException;
 import io.grove.cli.certs.SharedCertificate;
+import io.grove.cli.file.NewFile;
 import io.grove.ratis.directory.FileFault;
 import io.grove.server.kubernetes.KubernetesApi;
 import io.grove.server.kubernetes.KubernetesException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -65,6 +67,8 @@ public final class PodCertificateCommand implements Callable<Integer> {
             System.err.println("grove: " + e.getMessage());
         } catch (IOException e) {
             System.err.println("grove: the files in " + folder + " cannot be used: " + FileFault.text(e));
+        } catch (UncheckedIOException e) {
+            System.err.println("grove: " + e.getMessage());
         }
         return GroveCli.REFUSED;
     }
@@ -95,9 +99,8 @@ public final class PodCertificateCommand implements Callable<Integer> {
             if (text == null) {
                 throw new IOException("the secret " + name + " has a part of a certificate, but no " + file);
             }
-            // Delete the file first, because it may be a link into the secret's volume.
-            Files.deleteIfExists(folder.resolve(file));
-            Files.writeString(folder.resolve(file), text);
+            // The file may be a link into the secret's volume. This replaces the link, not its target.
+            new NewFile(folder.resolve(file)).replace(text);
         }
     }
 }

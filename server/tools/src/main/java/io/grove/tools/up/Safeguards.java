@@ -20,7 +20,6 @@ import io.grove.ensemble.EnsembleException;
 import io.grove.ensemble.EnsembleLayout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -93,23 +92,13 @@ final class Safeguards {
         if (!Files.exists(file)) {
             byte[] random = new byte[PASSWORD_BYTES];
             new SecureRandom().nextBytes(random);
-            writeSecret(file, HexFormat.of().formatHex(random) + "\n");
+            new NewFile(file).create(HexFormat.of().formatHex(random) + "\n", OwnerOnly.file());
         }
         String saved = Files.readString(file).strip();
         if (saved.isEmpty()) {
             throw new IOException(file + " is empty: write a password into it, or delete it to get a new one");
         }
         return saved;
-    }
-
-    private static void writeSecret(Path file, String text) {
-        new NewFile(file)
-                .write(
-                        out -> {
-                            out.write(text.getBytes(StandardCharsets.UTF_8));
-                            return text;
-                        },
-                        OwnerOnly.file());
     }
 
     /**
@@ -167,7 +156,7 @@ final class Safeguards {
         lines.add(ClientVariables.export("GROVE_AUTH", "digest:" + SUPERUSER + ":" + password));
         Path file = directory.resolve(ClientVariables.fileName());
         try {
-            writeSecret(file, String.join("\n", lines) + "\n");
+            new NewFile(file).replace(String.join("\n", lines) + "\n", OwnerOnly.file());
             return file;
         } catch (UncheckedIOException e) {
             throw new EnsembleException(String.valueOf(e.getMessage()));
