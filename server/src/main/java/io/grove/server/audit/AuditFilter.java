@@ -1,5 +1,6 @@
 package io.grove.server.audit;
 
+import io.grove.api.internal.text.Spelling;
 import io.grove.tree.Identity;
 import io.grove.tree.SessionId;
 import java.util.Locale;
@@ -38,8 +39,13 @@ public record AuditFilter(
     /** Matches paths that need no escaping in a JSON line. */
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9/_.-]+");
 
-    /** Copies the sets. */
+    /** Copies the sets. Throws {@link IllegalArgumentException} for an operation that no record can have. */
     public AuditFilter {
+        for (String operation : operations) {
+            if (!AuditRecord.OPERATIONS.contains(operation)) {
+                throw new IllegalArgumentException(Spelling.unknown("operation", operation, AuditRecord.OPERATIONS));
+            }
+        }
         operations = Set.copyOf(operations);
         tenants = Set.copyOf(tenants);
     }

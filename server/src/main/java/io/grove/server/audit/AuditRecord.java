@@ -1,10 +1,13 @@
 package io.grove.server.audit;
 
 import io.grove.api.internal.audit.AuditDuplicates;
+import io.grove.api.internal.audit.AuditOutcomes;
+import io.grove.server.request.Operation;
 import io.grove.tree.Caller;
 import io.grove.tree.Identity;
 import io.grove.tree.SessionId;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * One audit record: who did what, and the outcome. It contains no znode data or passwords.
@@ -13,7 +16,7 @@ import java.util.List;
  * @param zxid the change's zxid; for other records, the state's zxid at that time
  * @param member id of the member that writes the record
  * @param client who made the request
- * @param operation a label of {@link io.grove.server.request.Operation}, or one of the constants here
+ * @param operation a label of {@link Operation}, or one of the constants here
  * @param paths the znodes that were changed or, for a rejection, named
  * @param outcome {@link #OK}, or the name of the reason for the rejection
  * @param detail additional human-readable information; may be empty
@@ -32,13 +35,13 @@ public record AuditRecord(
         List<String> tenants,
         boolean isProtected) {
     /** The outcome of an accepted request. */
-    public static final String OK = "OK";
+    public static final String OK = AuditOutcomes.OK;
 
     /**
      * The outcome of a request that lacks a role grant, but was allowed because the path is in the mode REPORT (a dry
      * run of a closed path).
      */
-    public static final String WOULD_REJECT = "WOULD_REFUSE";
+    public static final String WOULD_REJECT = AuditOutcomes.WOULD_REJECT;
 
     /** The ensemble closed a session whose client was silent. */
     public static final String EXPIRE_SESSION = "expire_session";
@@ -54,6 +57,13 @@ public record AuditRecord(
 
     /** The records before this one are incomplete, because of the size limit. */
     static final String RECORDS_THINNED = "records_thinned";
+
+    /** All values of {@link #operation}. */
+    static final List<String> OPERATIONS = Stream.concat(
+                    Stream.of(Operation.values()).map(Operation::label),
+                    Stream.of(EXPIRE_SESSION, EXPIRE_ZNODE, ADMIN_PAGE, RECORDS_LOST, RECORDS_THINNED))
+            .sorted()
+            .toList();
 
     /** Copies the lists. */
     public AuditRecord {

@@ -53,17 +53,20 @@ final class AuditPage implements Page {
         String until = visit.parameter("until_ms", "0");
         String limit = visit.parameter("limit", "100");
         String tenant = visit.parameter("tenant", "");
+        String onlyRejected = visit.parameter("only_refused", "false");
         Caller caller = calls.viewer(visit).caller();
         Visibility visibility = self.readableRecords().searchable(caller);
         if (!since.matches("[0-9]{1,18}") || !until.matches("[0-9]{1,18}")) {
             receiver.accept(rejections.badArguments(visit.request(), "since_ms and until_ms must be in milliseconds"));
         } else if (!limit.matches("[1-9][0-9]{0,3}") || Integer.parseInt(limit) > LIMIT_MAX) {
             receiver.accept(rejections.badArguments(visit.request(), "limit must be 1 to " + LIMIT_MAX));
+        } else if (!onlyRejected.matches("true|false")) {
+            receiver.accept(rejections.badArguments(visit.request(), "only_refused must be true or false"));
         } else if (!visibility.isEmpty() && (tenant.isEmpty() || visibility.seesTenant(tenant))) {
             ListAuditRecordsRequest request = ListAuditRecordsRequest.newBuilder()
                     .setPath(visit.parameter("path", ""))
                     .setUser(visit.parameter("user", ""))
-                    .setOnlyRefused(Boolean.parseBoolean(visit.parameter("only_refused", "false")))
+                    .setOnlyRefused(Boolean.parseBoolean(onlyRejected))
                     .setSinceMs(Long.parseLong(since))
                     .setUntilMs(Long.parseLong(until))
                     .setPageSize(Integer.parseInt(limit))

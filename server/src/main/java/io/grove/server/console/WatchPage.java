@@ -39,7 +39,12 @@ final class WatchPage implements Page, LiveCall.Translation {
             receiver.accept(rejections.badArguments(visit.request(), "'" + after + "' is not a zxid"));
             return;
         }
-        WatchRequest request = request(visit, after);
+        String recursive = visit.parameter("recursive", "false");
+        if (!recursive.matches("true|false")) {
+            receiver.accept(rejections.badArguments(visit.request(), "recursive must be true or false"));
+            return;
+        }
+        WatchRequest request = request(visit, after, Boolean.parseBoolean(recursive));
         LiveCall call = new LiveCall(calls, visit, receiver, slots, this);
         call.begin(members, "grove.v1.WatchService/Watch", request);
         if (request.getFromZxid() > members.zxid()) {
@@ -48,8 +53,7 @@ final class WatchPage implements Page, LiveCall.Translation {
         }
     }
 
-    private static WatchRequest request(Visit visit, String after) {
-        boolean isRecursive = Boolean.parseBoolean(visit.parameter("recursive", "false"));
+    private static WatchRequest request(Visit visit, String after, boolean isRecursive) {
         WatchRequest.Builder request = WatchRequest.newBuilder()
                 .setPath(visit.parameter("path", "/"))
                 .setMode(isRecursive ? WatchMode.WATCH_MODE_PERSISTENT_RECURSIVE : WatchMode.WATCH_MODE_PERSISTENT)

@@ -7,6 +7,13 @@ import org.jspecify.annotations.Nullable;
 public final class Spelling {
     private Spelling() {}
 
+    /** The message for a word that is not a known one of its kind, with the nearest word or else all of them. */
+    public static String unknown(String kind, String word, List<String> known) {
+        String near = nearest(word, known, 2);
+        return "there is no " + kind + " '" + Secrets.shown(word) + "'; "
+                + (near == null ? "there are " + String.join(", ", known) : "did you mean " + near + "?");
+    }
+
     /** Returns the known word with the smallest edit distance, at most {@code changesMax}; null if there is none. */
     public static @Nullable String nearest(String word, List<String> known, int changesMax) {
         String nearest = null;

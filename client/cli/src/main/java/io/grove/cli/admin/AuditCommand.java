@@ -1,5 +1,7 @@
 package io.grove.cli.admin;
 
+import io.grove.api.internal.audit.AuditOutcomes;
+import io.grove.api.internal.text.Spelling;
 import io.grove.cli.ConnectedCommand;
 import io.grove.cli.ConnectionOptions;
 import io.grove.cli.DataFolders.RefusedException;
@@ -97,6 +99,12 @@ public final class AuditCommand extends ConnectedCommand {
         if (limit < 1) {
             throw wrongUsage("--limit " + limit + " is less than 1");
         }
+        for (String outcome : outcomes) {
+            String name = outcome.strip().toUpperCase(Locale.ROOT);
+            if (!AuditOutcomes.all().contains(name)) {
+                throw wrongUsage("--outcome: " + Spelling.unknown("outcome", name, AuditOutcomes.all()));
+            }
+        }
         AuditOptions wanted = new AuditOptions(
                 path,
                 Optional.ofNullable(since),
@@ -127,7 +135,11 @@ public final class AuditCommand extends ConnectedCommand {
         connection().requireReachable();
         try (AuditSurvey survey = new AuditSurvey(connection(), wanted, hasOutcome())) {
             remarkOnRoot();
-            print(survey.newest(limit));
+            List<AuditRecord> records = survey.newest(limit);
+            if (records.isEmpty() && !tenant.isEmpty()) {
+                requireTenant();
+            }
+            print(records);
             boolean isComplete = survey.isComplete();
             Set<String> remarks = survey.remarks();
             remarks.forEach(output()::incomplete);
@@ -135,6 +147,16 @@ public final class AuditCommand extends ConnectedCommand {
                 follow(survey, remarks);
             }
             return isComplete ? 0 : GroveCli.DEGRADED;
+        }
+    }
+
+    /**
+     * Fails if the tenant does not exist. An audit query accepts any name, because a removed tenant still has records. A
+     * load query checks the name, and needs the same permission.
+     */
+    private void requireTenant() {
+        try (EachMember members = new EachMember(connection().configWithoutSession(), connection())) {
+            members.ask(admin -> admin.load(tenant));
         }
     }
 
@@ -190,6 +212,8 @@ public final class AuditCommand extends ConnectedCommand {
                     cli.folders().auditRecords(directory, wanted, outcomes.isEmpty() ? limit : Integer.MAX_VALUE);
             print(AuditSurvey.merged(records.stream().filter(hasOutcome()).toList(), limit));
             return 0;
+        } catch (IllegalArgumentException e) {
+            throw wrongUsage(String.valueOf(e.getMessage()));
         } catch (RefusedException e) {
             output().failure(e.reason(), String.valueOf(e.getMessage()), Optional.empty());
             return GroveCli.REFUSED;

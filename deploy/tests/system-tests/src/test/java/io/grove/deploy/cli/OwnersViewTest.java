@@ -101,6 +101,14 @@ class OwnersViewTest {
     }
 
     @Test
+    void auditRejectsUnknownFilters() {
+        assertRejected(admin.run("audit", "--operation=delte"), "did you mean delete?");
+        assertRejected(admin.run("audit", "--tenant=shpo"), "no such tenant");
+        assertThat(admin.run("audit", "--outcome=SUCCESS").err()).contains("there are OK, ");
+        admin.ok("audit", "--tenant=shop", "--operation=Expire_Znode", "--outcome=no_auth");
+    }
+
+    @Test
     void auditRecordsStartAtTenantCreationAndOmitOtherTenantsPaths() throws Exception {
         admin.ok("create", "/shop/audited", "1");
         try (GroveClient client =

@@ -21,21 +21,9 @@ public final class AuditMapping {
 
     /** Converts a request to a query; throws {@link RejectedException} if it is invalid. */
     public static AuditQuery query(ListAuditRecordsRequest request, MachineState state) {
-        long sinceMs = FieldMapping.notNegative("since_ms", request.getSinceMs());
-        long untilMs = FieldMapping.notNegative("until_ms", request.getUntilMs());
         long size = FieldMapping.notNegative("page_size", request.getPageSize());
-        String path = request.getPath().isEmpty()
-                ? ""
-                : FieldMapping.path(request.getPath()).value();
         AuditQuery query = new AuditQuery(
-                new AuditFilter(
-                        path,
-                        sinceMs,
-                        untilMs == 0 ? Long.MAX_VALUE : untilMs,
-                        request.getUser(),
-                        Set.copyOf(request.getOperationsList()),
-                        request.getOnlyRefused(),
-                        Set.copyOf(request.getTenantsList())),
+                filter(request),
                 size == 0 ? PAGE_SIZE : (int) Math.min(size, PAGE_SIZE_MAX),
                 request.getPageToken(),
                 request.getAfterToken(),
@@ -44,6 +32,26 @@ public final class AuditMapping {
             throw RejectedException.badArguments("page_token or after_token was not issued by a member");
         }
         return query;
+    }
+
+    private static AuditFilter filter(ListAuditRecordsRequest request) {
+        long sinceMs = FieldMapping.notNegative("since_ms", request.getSinceMs());
+        long untilMs = FieldMapping.notNegative("until_ms", request.getUntilMs());
+        String path = request.getPath().isEmpty()
+                ? ""
+                : FieldMapping.path(request.getPath()).value();
+        try {
+            return new AuditFilter(
+                    path,
+                    sinceMs,
+                    untilMs == 0 ? Long.MAX_VALUE : untilMs,
+                    request.getUser(),
+                    Set.copyOf(request.getOperationsList()),
+                    request.getOnlyRefused(),
+                    Set.copyOf(request.getTenantsList()));
+        } catch (IllegalArgumentException e) {
+            throw RejectedException.badArguments(String.valueOf(e.getMessage()));
+        }
     }
 
     public static ListAuditRecordsResponse.Builder page(AuditPage page) {
