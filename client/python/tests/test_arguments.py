@@ -41,6 +41,8 @@ SETTINGS: list[Mistake] = [
     (lambda _: UNTYPED.Tls("a", cert="b"), TypeError, "ca, certificate, key"),
     (lambda _: UNTYPED.Tls(None), TypeError, "ca must be a file name"),
     (lambda _: grove.Tls(b"ca", "", b"key"), ValueError, "together"),
+    (lambda _: grove.Tls(b"ca", "", ""), ValueError, "are empty"),
+    (lambda new: new("a:1", user="", password=""), ValueError, "user is empty"),
     (lambda _: Member(settings=UNTYPED), TypeError, "settings must be a dict"),
 ]
 RECIPES: list[Mistake] = [

@@ -129,6 +129,11 @@ export function settingsOf(servers: string | readonly string[], options: ClientO
   if ((user === undefined) !== (password === undefined)) {
     throw rejected("user and password must be given together");
   }
+  for (const option of ["user", "root"] as const) {
+    if (options[option] === "") {
+      throw rejected(`${option} is empty; give it a value, or leave it out`);
+    }
+  }
   if (token !== undefined && tokenFile !== undefined) {
     throw rejected("token cannot be combined with tokenFile");
   }

@@ -72,6 +72,8 @@ void test("wrong arguments are rejected before anything is sent", LIMIT, async (
     [Client, "connect", [address, { sessionTimeout: 5 }], /"sessionTimeout" is unknown.*sessionTimeoutMs/],
     [Client, "connect", [address, { requestTimeoutMs: NaN }], /requestTimeoutMs must be a positive/],
     [Client, "connect", [address, { user: "app" }], /user and password/],
+    [Client, "connect", [address, { user: "", password: "" }], /user is empty/],
+    [Client, "connect", [address, { root: "" }], /root is empty/],
     [Client, "connect", [address, { password: "" }], /user and password/],
     [Client, "connect", [address, { tls: true }], /tls must be an object/],
     [Client, "connect", [address, { tls: { ca: "a", cert: "b" } }], /"cert" is unknown.*certificate/],

@@ -36,6 +36,8 @@ class Tls:
             raise ValueError("ca must be a file name, or the content as bytes, but is empty")
         if bool(self.certificate) != bool(self.key):
             raise ValueError("a client certificate and its key must be given together")
+        if self.certificate is not None and not self.certificate:
+            raise ValueError("certificate and key are empty; pass None to connect without a client certificate")
         self._read()
 
     def credentials(self) -> grpc.ChannelCredentials:

@@ -221,6 +221,8 @@ def _authorization(user: str | None, password: str | None) -> tuple[tuple[str, s
     """Return the gRPC metadata for a digest credential."""
     _arguments.instance("user", user, str | None, "a str")
     _arguments.instance("password", password, str | None, "a str")
+    if user == "":
+        raise ValueError("user is empty; pass None to connect without credentials")
     has_password = password is not _NO_PASSWORD and password is not None
     if (user and not has_password) or (password and not user):
         raise ValueError("user and password must be given together")

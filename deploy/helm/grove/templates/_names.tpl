@@ -272,6 +272,9 @@ jwt.issuers.file=/etc/grove/issuers.properties
 restore.file=/restore/{{ include "grove.restoreFile" . }}
 {{- end }}
 {{- range $key, $value := .Values.settings }}
+{{- /* An empty bootstrap.closed.path only turns off the chart's default; a member would reject it. */}}
+{{- if or $value (ne $key "bootstrap.closed.path") }}
 {{ $key }}={{ include "grove.text" $value }}
+{{- end }}
 {{- end }}
 {{- end }}

@@ -2,6 +2,7 @@ package io.grove.cli;
 
 import io.grove.api.internal.text.SavedText;
 import io.grove.api.internal.text.ZoneName;
+import io.grove.cli.context.Connection;
 import io.grove.cli.context.ContextException;
 import io.grove.cli.context.Contexts;
 import io.grove.cli.context.Contexts.Chosen;
@@ -18,7 +19,6 @@ import io.grove.client.TokenSource;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,7 +56,6 @@ public final class ConnectionOptions {
             paramLabel = "NAME",
             description = "A connection saved by 'grove context add'; other options override its values. Default:"
                     + " $GROVE_CONTEXT, or the current context")
-    @MayBeEmpty
     private @Nullable String context;
 
     @Option(names = "--zone", paramLabel = "NAME", description = "Prefers members in this zone. Default: $GROVE_ZONE")
@@ -148,7 +147,7 @@ public final class ConnectionOptions {
             } catch (ContextException e) {
                 throw wrongUsage(String.valueOf(e.getMessage()));
             }
-            warnings(chosen.variables()).forEach(this::warn);
+            warnOfTrailingSpace(chosen.variables());
             if (credentials == null && credentialsFile == null && !tokens.isGiven()) {
                 chosen.withheld().forEach(this::warn);
             }
@@ -156,24 +155,19 @@ public final class ConnectionOptions {
         return chosen;
     }
 
-    /** Warnings about values that are usually mistakes, but that a script may have set on purpose. */
-    private List<String> warnings(Map<String, String> variables) {
-        List<String> warnings = new ArrayList<>();
-        if (servers == null
-                && SavedText.withoutQuotes(variables.getOrDefault("GROVE_SERVERS", ""))
-                        .isEmpty()) {
-            Stream.of("GROVE_SERVERS", "GROVE_CONTEXT")
-                    .filter(name -> context == null && variables.containsKey(name))
-                    .forEach(name -> warnings.add(name + " is empty, so the default servers are used"));
-            if ("".equals(context)) {
-                warnings.add("--context is empty, so the default servers are used");
-            }
-        }
+    private void warnOfTrailingSpace(Map<String, String> variables) {
         String credential = SavedText.withoutQuotes(variables.getOrDefault("GROVE_AUTH", ""));
         if (credentials == null && credentialsFile == null && !credential.equals(credential.stripTrailing())) {
-            warnings.add("GROVE_AUTH ends with a space or newline, which is treated as part of the password");
+            warn("GROVE_AUTH ends with a space or newline, which is treated as part of the password");
         }
-        return warnings;
+    }
+
+    private void rejectEmpty(List<String> variables) {
+        try {
+            Connection.rejectEmpty(chosen().variables(), variables);
+        } catch (ContextException e) {
+            throw wrongUsage(String.valueOf(e.getMessage()));
+        }
     }
 
     /** Warns only with text output: with other formats, scripts parse standard error too. */
@@ -332,6 +326,9 @@ public final class ConnectionOptions {
                 ? null
                 : orVariable(credentials, "GROVE_AUTH", text -> List.of(Credential.parse(text)));
         Path file = given != null ? null : orVariable(credentialsFile, "GROVE_AUTH_FILE", ConnectionOptions::path);
+        if (given == null && file == null) {
+            rejectEmpty(Connection.CREDENTIALS);
+        }
         return file == null ? given : credentialsIn(file);
     }
 
@@ -356,10 +353,17 @@ public final class ConnectionOptions {
 
     private @Nullable ClientTls tls() {
         try {
-            return tlsFiles.tls((given, variable) -> orVariable(given, variable, ConnectionOptions::path));
+            return tlsFiles.tls(this::tlsFile);
         } catch (IllegalArgumentException e) {
             throw wrongUsage(String.valueOf(e.getMessage()));
         }
+    }
+
+    private @Nullable Path tlsFile(@Nullable Path given, String variable) {
+        if (given == null) {
+            rejectEmpty(List.of(variable));
+        }
+        return orVariable(given, variable, ConnectionOptions::path);
     }
 
     /** A list of addresses with its root, held in one value so that the option is not repeatable. */

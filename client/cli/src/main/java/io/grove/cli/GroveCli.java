@@ -198,9 +198,8 @@ public final class GroveCli implements ClientSource {
             }
             last.getCommandSpec().version(parsed.commandSpec().version());
         }
-        if (last.getCommand() instanceof BaseCommand command
-                && commands.stream().noneMatch(CommandLine::isUsageHelpRequested)) {
-            ArgumentRules.check(command, last.getParseResult());
+        if (commands.stream().noneMatch(CommandLine::isUsageHelpRequested)) {
+            ArgumentRules.check(last);
         }
         return new CommandLine.RunLast().execute(parsed);
     }

@@ -8,9 +8,12 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,7 +39,11 @@ class ContextCommandTest {
     }
 
     private ClientConfig config(String... flags) {
-        Connected command = new Connected(environment());
+        return config(environment(), flags);
+    }
+
+    private ClientConfig config(Map<String, String> variables, String... flags) {
+        Connected command = new Connected(variables);
         new CommandLine(command).setErr(new PrintWriter(err)).parseArgs(flags);
         return command.options.clientConfig();
     }
@@ -69,10 +76,27 @@ class ContextCommandTest {
     }
 
     @Test
-    void anEmptyNameDoesNotLeadToTheDefaultServersSilently() {
-        config("--context", "");
+    void anEmptyContextNameIsAUsageError() {
+        assertThat(run("get", "/a", "--servers=127.0.0.1:1", "--context", "")).isEqualTo(2);
 
         assertThat(err.toString()).contains("--context is empty");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "GROVE_SERVERS, --servers=a:1",
+        "GROVE_CONTEXT, --context=prod",
+        "GROVE_AUTH, --auth=digest:a:b",
+        "GROVE_TOKEN_FILE, --auth=digest:a:b",
+        "GROVE_TLS_CA, --context=prod"
+    })
+    void anEmptyVariableIsRejectedUnlessAnOptionOverridesIt(String variable, String option) {
+        assertThat(run("context", "add", "prod", "--use", "--servers=p:1")).isZero();
+        Map<String, String> variables = new HashMap<>(environment());
+        variables.put(variable, "");
+
+        assertThatThrownBy(() -> config(variables)).hasMessageStartingWith(variable + " is empty");
+        assertThat(config(variables, option).members()).isNotEmpty();
     }
 
     @Test

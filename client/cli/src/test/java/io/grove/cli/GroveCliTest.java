@@ -338,7 +338,11 @@ class GroveCliTest {
     }
 
     @Test
-    void aWriteWithoutDataErasesNothing() {
+    void aWriteWithoutDataErasesNothing(@TempDir Path directory) throws Exception {
+        String empty = "--file=" + Files.createFile(directory.resolve("empty"));
+        assertThat(run("set", "/app", empty)).isEqualTo(2);
+        assertThat(err()).contains("is empty, so nothing was written");
+        assertThat(run("create", "/new", empty)).isEqualTo(2);
         assertThat(run("set", "/app")).isEqualTo(2);
         assertThat(err()).contains("missing DATA", "--file -");
         assertThat(run("create", "/app", "--if-exists", "set_data")).isEqualTo(2);

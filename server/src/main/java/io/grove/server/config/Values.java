@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,13 @@ final class Values {
      * documents, which Java does not strip.
      */
     private static final Pattern SPACES_AROUND = Pattern.compile("^[\\s\\p{Z}\\p{Cf}]+|[\\s\\p{Z}\\p{Cf}]+$");
+
+    /**
+     * An empty value usually comes from an unset variable, and the default in its place could turn off a password, TLS
+     * or backups. For these keys, the default is harmless.
+     */
+    private static final Set<String> MAY_BE_EMPTY =
+            Set.of("zone", "console.host", "http.origins", "peer.route", "tracing.endpoint");
 
     private final Map<String, Given> givenByKey = new LinkedHashMap<>();
     private final List<String> problems = new ArrayList<>();
@@ -65,12 +73,19 @@ final class Values {
                     + "=..., with " + setting.variable() + " or in the file");
             return null;
         }
+        T value;
         try {
-            return setting.parser().apply(given.text());
+            value = setting.parser().apply(given.text());
         } catch (IllegalArgumentException e) {
             reject(setting, setting.allowed());
             return null;
         }
+        if (isGiven(setting) && given.text().isBlank() && !MAY_BE_EMPTY.contains(setting.key())) {
+            problem(setting.key() + " is empty; give it a value, or remove it to use the default; from: "
+                    + given.origin());
+            return null;
+        }
+        return value;
     }
 
     /** Notes that the value given for a key is not allowed. */

@@ -58,6 +58,16 @@ class ConfigLoaderTest {
     }
 
     @Test
+    void anEmptyValueDoesNotSelectADefaultThatMatters() throws Exception {
+        List<String> flags = with("--config=" + file("client.tls.certificate.file="), "--backup.folder=");
+
+        assertThatThrownBy(() -> load(flags, Map.of("GROVE_ADMIN_PASSWORD", "")))
+                .hasMessageContainingAll(
+                        "client.tls.certificate.file is empty", "backup.folder is empty", "admin.password is empty");
+        assertThat(load(REQUIRED, Map.of("GROVE_ZONE", "")).get(Settings.ZONE)).isEmpty();
+    }
+
+    @Test
     void flagsWinOverEnvironmentAndEnvironmentOverFile() throws Exception {
         Path file = file("# comment", "", "cluster = from-file", "tick=100ms", "session.timeout.max=30s");
         List<String> flags = with("--config=" + file, "--cluster=from-flag");

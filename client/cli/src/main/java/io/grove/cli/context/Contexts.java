@@ -71,17 +71,16 @@ public record Contexts(SortedMap<String, Context> all, String current, String pr
      */
     public static Chosen choose(Map<String, String> environment, @Nullable String flag, List<MemberAddress> servers)
             throws ContextException {
-        String variable = environment.getOrDefault("GROVE_CONTEXT", "");
         if (flag != null) {
-            return flag.isEmpty()
-                    ? Chosen.withoutContext(environment)
-                    : of(ContextFile.of(environment).read().get(flag), servers, environment);
+            return of(ContextFile.of(environment).read().get(flag), servers, environment);
         }
         if (!servers.isEmpty()) {
             return Chosen.withoutContext(environment);
         }
-        if (!variable.isEmpty()) {
-            if (!environment.getOrDefault("GROVE_SERVERS", "").isEmpty()) {
+        Connection.rejectEmpty(environment, List.of("GROVE_CONTEXT", "GROVE_SERVERS"));
+        String variable = environment.get("GROVE_CONTEXT");
+        if (variable != null) {
+            if (environment.containsKey("GROVE_SERVERS")) {
                 throw new ContextException(
                         "GROVE_CONTEXT and GROVE_SERVERS are mutually exclusive: unset one of them, or give --context"
                                 + " or --servers");

@@ -38,13 +38,12 @@ final class CredentialScope {
             }
         }
         List<String> offered = Connection.CREDENTIALS.stream()
-                .filter(name ->
-                        context.credentials().isEmpty() && !variable(name).isEmpty())
+                .filter(name -> context.credentials().isEmpty() && environment.containsKey(name))
                 .toList();
         for (String name : offered) {
             if (areVariablesForTarget(isFirstEnsemble)) {
                 variables.put(name, variable(name));
-            } else {
+            } else if (!variable(name).isEmpty()) {
                 withheld.add(name + " is for another ensemble, so it is not sent to the context " + context.name()
                         + "; save credentials for it with 'grove context add --replace'");
             }
@@ -53,10 +52,10 @@ final class CredentialScope {
     }
 
     private boolean areVariablesForTarget(boolean isFirstEnsemble) {
-        if (!variable("GROVE_SERVERS").isEmpty()) {
+        if (environment.containsKey("GROVE_SERVERS")) {
             return isTargetAmong(variable("GROVE_SERVERS"));
         }
-        if (!variable("GROVE_CONTEXT").isEmpty()) {
+        if (environment.containsKey("GROVE_CONTEXT")) {
             return variable("GROVE_CONTEXT").equals(context.name()) && isTargetAmong(context.value(Context.SERVERS));
         }
         return isFirstEnsemble;

@@ -31,8 +31,8 @@ final class WriteArguments {
     }
 
     /**
-     * The data that replaces a znode's data. Missing data is an error, and an empty input causes a warning, so that an
-     * unset shell variable or an empty pipe cannot erase the data silently.
+     * The data that replaces a znode's data. Missing data is an error, so that an unset shell variable cannot erase
+     * the data.
      */
     byte[] replacement(Output output) {
         byte[] bytes = text == null && file == null ? null : bytes(output);
@@ -40,13 +40,10 @@ final class WriteArguments {
             throw new ParameterException(
                     spec.commandLine(), "missing DATA; use '--file -' to store standard input, or '' to store no data");
         }
-        if (bytes.length == 0 && file != null) {
-            output.warning("the input is empty, so " + path + " will be empty");
-        }
         return bytes;
     }
 
-    /** The data, null if none is given. */
+    /** The data, null if none is given. An empty file is an error, because a failed program leaves one. */
     byte @Nullable [] bytes(Output output) {
         if (file == null && (text == null || text.equals("-"))) {
             InputBytes.requireNoInput(spec, output);
@@ -57,6 +54,12 @@ final class WriteArguments {
         if (file == null) {
             return text == null ? null : text.getBytes(StandardCharsets.UTF_8);
         }
-        return InputBytes.read(file, spec);
+        byte[] bytes = InputBytes.read(file, spec);
+        if (bytes.length == 0) {
+            String source = file.toString().equals("-") ? "standard input" : file.toString();
+            throw new ParameterException(
+                    spec.commandLine(), source + " is empty, so nothing was written; give '' as DATA to store no data");
+        }
+        return bytes;
     }
 }

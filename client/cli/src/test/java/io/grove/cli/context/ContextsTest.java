@@ -70,7 +70,6 @@ class ContextsTest {
         assertThat(chosen(null, false)).isEqualTo("test.eu");
         assertThat(chosen("prod", false)).isEqualTo("prod");
         assertThat(chosen("prod", true)).isEqualTo("prod");
-        assertThat(chosen("", false)).isEmpty();
         assertThatThrownBy(() -> chosen("none", false)).hasMessageContaining("there are prod, test.eu");
     }
 
