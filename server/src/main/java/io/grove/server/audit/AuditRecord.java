@@ -1,7 +1,6 @@
 package io.grove.server.audit;
 
 import io.grove.api.internal.audit.AuditDuplicates;
-import io.grove.api.internal.audit.AuditOutcomes;
 import io.grove.server.request.Operation;
 import io.grove.tree.Caller;
 import io.grove.tree.Identity;
@@ -35,13 +34,13 @@ public record AuditRecord(
         List<String> tenants,
         boolean isProtected) {
     /** The outcome of an accepted request. */
-    public static final String OK = AuditOutcomes.OK;
+    public static final String OK = "OK";
 
     /**
      * The outcome of a request that lacks a role grant, but was allowed because the path is in the mode REPORT (a dry
      * run of a closed path).
      */
-    public static final String WOULD_REJECT = AuditOutcomes.WOULD_REJECT;
+    public static final String WOULD_REJECT = "WOULD_REFUSE";
 
     /** The ensemble closed a session whose client was silent. */
     public static final String EXPIRE_SESSION = "expire_session";

@@ -1,6 +1,5 @@
 package io.grove.cli.admin;
 
-import io.grove.api.internal.audit.AuditOutcomes;
 import io.grove.api.internal.text.Spelling;
 import io.grove.cli.ConnectedCommand;
 import io.grove.cli.ConnectionOptions;
@@ -11,6 +10,7 @@ import io.grove.cli.time.PointInTime;
 import io.grove.cli.znode.OutputPipe;
 import io.grove.client.AuditOptions;
 import io.grove.client.AuditRecord;
+import io.grove.client.GroveException.Reason;
 import io.grove.client.Root;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -20,6 +20,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -35,6 +36,10 @@ import picocli.CommandLine.Parameters;
         })
 public final class AuditCommand extends ConnectedCommand {
     private static final long PAUSE_MS = 1_000;
+    private static final List<String> OUTCOMES = Stream.concat(
+                    Stream.of("OK", "WOULD_REFUSE"),
+                    Stream.of(Reason.values()).map(Reason::name).sorted())
+            .toList();
 
     @Parameters(
             index = "0",
@@ -101,8 +106,8 @@ public final class AuditCommand extends ConnectedCommand {
         }
         for (String outcome : outcomes) {
             String name = outcome.strip().toUpperCase(Locale.ROOT);
-            if (!AuditOutcomes.all().contains(name)) {
-                throw wrongUsage("--outcome: " + Spelling.unknown("outcome", name, AuditOutcomes.all()));
+            if (!OUTCOMES.contains(name)) {
+                throw wrongUsage("--outcome: " + Spelling.unknown("outcome", name, OUTCOMES));
             }
         }
         AuditOptions wanted = new AuditOptions(
@@ -136,7 +141,8 @@ public final class AuditCommand extends ConnectedCommand {
         try (AuditSurvey survey = new AuditSurvey(connection(), wanted, hasOutcome())) {
             remarkOnRoot();
             List<AuditRecord> records = survey.newest(limit);
-            if (records.isEmpty() && !tenant.isEmpty()) {
+            if (!tenant.isEmpty()
+                    && records.stream().noneMatch(record -> record.tenants().contains(tenant))) {
                 requireTenant();
             }
             print(records);
@@ -151,8 +157,8 @@ public final class AuditCommand extends ConnectedCommand {
     }
 
     /**
-     * Fails if the tenant does not exist. An audit query accepts any name, because a removed tenant still has records. A
-     * load query checks the name, and needs the same permission.
+     * Fails if the tenant does not exist. An audit query accepts any name, because a removed tenant still has records.
+     * A load query checks the name, and needs the same permission.
      */
     private void requireTenant() {
         try (EachMember members = new EachMember(connection().configWithoutSession(), connection())) {
