@@ -9,8 +9,8 @@ import io.grove.tree.ZnodePath;
 
 /**
  * Makes a container persistent when its data or ACL is set. Locks create their missing ancestors as containers, so
- * whoever configures a znode cannot know whether it is one. Writes of ZooKeeper clients leave a container as it is, as in
- * ZooKeeper.
+ * whoever configures a znode cannot know whether it is one. Writes of ZooKeeper clients leave a container as it is,
+ * as in ZooKeeper.
  */
 final class Containers {
     private static final Feature PERSISTING =

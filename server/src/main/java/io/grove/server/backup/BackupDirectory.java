@@ -165,7 +165,7 @@ final class BackupDirectory {
         }
     }
 
-    /** Some network file systems cannot fsync a directory. The backup exists, so older backups must still be deleted. */
+    /** Some network file systems cannot fsync a directory. The backup exists, so older ones must still be deleted. */
     private void warnNotSynced(IOException e) {
         LOG.warn("event=backup_folder_not_forced folder={} reason=\"{}\"", directory, e.toString());
     }

@@ -108,7 +108,8 @@ class ScheduledBackupsTest {
             member.check();
             assertThat(directory).isDirectoryContaining("glob:**-m1.grove").isDirectoryContaining("glob:**-m2.grove");
 
-            Files.createDirectories(directory.resolve("grove-m1-" + ensemble.orElseThrow() + ".part/obstacle"));
+            Files.createDirectories(
+                    directory.resolve("grove-m1-" + ensemble.orElseThrow() + ".0123abcd.part/obstacle"));
             clock.setWall(2 * DAY_MS);
             member.check();
             assertThat(member.ageMs()).isGreaterThanOrEqualTo(2 * DAY_MS);

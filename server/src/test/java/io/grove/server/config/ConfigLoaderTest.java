@@ -469,10 +469,11 @@ class ConfigLoaderTest {
                 file("data=/tmp/x # fast disk", "restore.file=  # none", "admin.password='my #1 word'", "cluster=a#b");
 
         assertThat(problems(List.of("--member=m1", "--members=" + MEMBERS, "--config=" + file), Map.of()))
-                .hasSize(3)
+                .hasSize(4)
                 .anyMatch(line ->
                         line.startsWith("data has a comment after its value; allowed: a comment on a separate line"))
                 .anyMatch(line -> line.startsWith("restore.file has a comment after its value"))
+                .anyMatch(line -> line.startsWith("restore.file is empty"))
                 .anyMatch(line -> line.startsWith("cluster=a#b is not allowed"));
     }
 

@@ -33,7 +33,7 @@ public final class Leftovers {
     /** Deletes the temporary files with this stem that no process is writing. */
     public static void delete(Path stem) throws IOException {
         Pattern names = Pattern.compile(
-                Pattern.quote(String.valueOf(stem.getFileName())) + "(\\.[0-9a-f]{8})?" + Pattern.quote(SUFFIX));
+                Pattern.quote(String.valueOf(stem.getFileName())) + "\\.[0-9a-f]{8}" + Pattern.quote(SUFFIX));
         List<Path> parts;
         try (Stream<Path> files = Files.list(stem.resolveSibling("."))) {
             parts = files.filter(file ->

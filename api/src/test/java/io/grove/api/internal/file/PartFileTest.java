@@ -67,6 +67,6 @@ class PartFileTest {
 
         begun("abandoned").close();
 
-        assertThat(names()).containsExactly("backup.gz.0123abcd.part");
+        assertThat(names()).containsExactlyInAnyOrder("backup.part", "backup.gz.0123abcd.part");
     }
 }

@@ -327,7 +327,7 @@ class ContinuousBackupTest {
         start();
         record(1, DAY, 7);
         Path own = named(files, ".grove").get(0).getParent();
-        Files.writeString(own.resolve("full.part"), "left by kill -9");
+        Files.writeString(own.resolve("full.0123abcd.part"), "left by kill -9");
         write(2);
 
         try (RunningBackup following = follow(DAY, DAY, 7)) {
@@ -350,7 +350,7 @@ class ContinuousBackupTest {
         start();
         try (RunningBackup following = follow(OFTEN, DAY, 7)) {
             following.awaitZxid(0);
-            Path obstacle = named(files, ".grove").get(0).resolveSibling("commands.part");
+            Path obstacle = named(files, ".grove").get(0).resolveSibling("commands.0123abcd.part");
             Files.move(
                     Files.createDirectories(directory.resolve("obstacle/inner")).getParent(), obstacle);
             long zxid = write(2);
@@ -369,7 +369,7 @@ class ContinuousBackupTest {
         try (RunningBackup following = follow(OFTEN, DAY, 7)) {
             following.awaitZxid(0);
             Path full = named(files, ".grove").get(0);
-            Path obstacle = full.resolveSibling("full.part");
+            Path obstacle = full.resolveSibling("full.0123abcd.part");
             Files.createDirectories(obstacle.resolve("inner"));
             Files.delete(full);
             following.awaitLine("failed, and will be retried");
