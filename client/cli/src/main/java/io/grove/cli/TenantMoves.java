@@ -26,8 +26,11 @@ public interface TenantMoves {
     /** Backs up only this tenant. */
     Backup backup(ClientConfig source);
 
-    /** Restores the tenant from a tenant or ensemble backup, and serves it. */
-    Arrival restore(Path file, ClientConfig destination, Exposure.Consent consent)
+    /**
+     * Restores the tenant from a tenant or ensemble backup, and serves it. Unless forced, rejected if the backup shows
+     * that another ensemble may serve the tenant.
+     */
+    Arrival restore(Path file, ClientConfig destination, Exposure.Consent consent, boolean isForced)
             throws IOException, InterruptedException;
 
     /** Checks both ensembles, freezes the tenant, copies it, and serves it at the destination. */

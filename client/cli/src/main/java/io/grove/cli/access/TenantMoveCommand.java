@@ -162,13 +162,20 @@ abstract class TenantMoveCommand extends ConnectedCommand {
         @Parameters(index = "1", paramLabel = "FILE", description = "A tenant or ensemble backup, or - for stdin.")
         private Path file = Path.of("");
 
+        @Option(
+                names = "--force",
+                description = "Even if the tenant was not frozen for the backup, or had moved. Confirms that no other"
+                        + " ensemble serves it.")
+        private boolean isForced;
+
         @Mixin
         private final ExposureOption exposureOption = new ExposureOption();
 
         @Override
         int run(TenantMoves moves) throws InterruptedException {
             try {
-                return print(moves.restore(file, reached(connection()), exposureOption.consent(output())), "here");
+                return print(
+                        moves.restore(file, reached(connection()), exposureOption.consent(output()), isForced), "here");
             } catch (IOException e) {
                 output().failure("UNREADABLE", file + " cannot be read: " + SavedText.fault(e), Optional.empty());
                 return GroveCli.REFUSED;

@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -214,7 +215,7 @@ public final class TenantMover implements TenantMoves {
     }
 
     @Override
-    public Arrival restore(Path file, ClientConfig destination, Exposure.Consent consent)
+    public Arrival restore(Path file, ClientConfig destination, Exposure.Consent consent, boolean isForced)
             throws IOException, InterruptedException {
         List<String> omissions = new ArrayList<>();
         TenantCopy copy;
@@ -229,26 +230,36 @@ public final class TenantMover implements TenantMoves {
         if (copy.tenant().moveState().phase() == Phase.ARRIVING) {
             throw rejected("this backup has only an incomplete copy of the tenant " + name);
         }
-        if (!copy.tenant().moveState().hasLeft()) {
-            omissions.add("The tenant was not frozen for this backup: it lacks later writes,"
-                    + " and its source may still serve it.");
-        } else if (!copy.tenant().moveState().destination().isEmpty()) {
-            omissions.add("The tenant had moved to the ensemble "
-                    + copy.tenant().moveState().destination()
-                    + ": this backup lacks the writes there, and that ensemble may still serve it.");
-        }
         try (TenantCalls to = new TenantCalls(destination)) {
             if (tenant.status(to).moveState().equals(MoveState.settled(TenantImport.mark(copy)))) {
                 return new Arrival(0, List.of());
             }
             importer.check(copy, to);
             TenantExposure.require(copy, policy, to, consent);
+            Optional<String> otherHome = otherHome(copy.tenant().moveState());
+            if (otherHome.isPresent() && !isForced) {
+                throw rejected("nothing was restored. " + otherHome.get() + " Freeze the tenant where it is served, and"
+                        + " restore a backup from there. If no ensemble serves it, add --force");
+            }
+            otherHome.ifPresent(omissions::add);
             // The source may have used more zxids since the backup, so skip to a zxid derived from the clock, as any
             // restore does.
             importer.send(
                     copy, to, Math.max(copy.state().zxid(), Clock.systemUTC().millis() * 1_000), ticker.nanos());
             return importer.finish(copy, to, omissions);
         }
+    }
+
+    /** Why another ensemble may serve a tenant whose backup has this state; empty if it was frozen for a restore. */
+    private static Optional<String> otherHome(MoveState state) {
+        if (!state.hasLeft()) {
+            return Optional.of("The tenant was not frozen for this backup: it lacks later writes, and its source may"
+                    + " still serve it.");
+        }
+        return state.destination().isEmpty()
+                ? Optional.empty()
+                : Optional.of("The tenant had moved to the ensemble " + state.destination()
+                        + ": this backup lacks the writes there, and that ensemble may still serve it.");
     }
 
     @Override

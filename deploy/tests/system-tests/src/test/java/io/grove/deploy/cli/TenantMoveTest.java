@@ -346,6 +346,11 @@ class TenantMoveTest {
         long last = source.tree().create("/teams/filed/a", null, PLAIN).stat().czxid();
         Path file = directory.resolve("filed");
 
+        String early = directory.resolve("early").toString();
+        source.grove(0, "tenant", "backup", "filed", early);
+        assertThat(destination.grove(1, "tenant", "restore", "filed", early)).contains("was not frozen", "--force");
+        assertThat(destination.admin().policy().join().tenants()).doesNotContainKey("filed");
+
         source.grove(0, "tenant", "freeze", "filed");
         assertThat(source.grove(0, "tenant", "backup", "filed", file.toString()))
                 .contains("The role all grants");
@@ -376,6 +381,11 @@ class TenantMoveTest {
         }
         assertThat(source.grove(0, "tenant", "unfreeze", "filed")).contains("Waiting 4000 ms");
         source.tree().set("/teams/filed/a", null);
+
+        source.grove(0, "tenant", "freeze", "filed");
+        source.grove(0, "tenant", "discard", "filed", "--force");
+        assertThat(source.grove(0, "tenant", "restore", "filed", early, "--force"))
+                .contains("lacks later writes", "with 2 znodes");
     }
 
     /** Adds a user with a role of the same name. */
