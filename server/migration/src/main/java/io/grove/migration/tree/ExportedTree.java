@@ -1,19 +1,14 @@
 package io.grove.migration.tree;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.grove.machine.MachineState;
 import io.grove.server.endpoint.zookeeper.AclMapping;
 import io.grove.tree.Acl;
 import io.grove.tree.NodeKind;
-import io.grove.tree.Quota;
 import io.grove.tree.SystemPaths;
 import io.grove.tree.TreeWalk;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
 import java.io.IOException;
-import java.util.Map;
-import java.util.OptionalLong;
 import org.apache.zookeeper.data.StatPersisted;
 
 /**
@@ -21,9 +16,6 @@ import org.apache.zookeeper.data.StatPersisted;
  * configuration, which ZooKeeper writes itself.
  */
 public final class ExportedTree {
-    private static final String LIMITS = "zookeeper_limits";
-    private static final String STATS = "zookeeper_stats";
-
     private final MachineState state;
     /** The {@code /zookeeper} subtree. All other znodes are converted during a walk, to save memory. */
     private final ForeignTree system = new ForeignTree();
@@ -43,9 +35,7 @@ public final class ExportedTree {
                 exported.system.load(walk.path().value(), znode);
             }
         }
-        for (Map.Entry<ZnodePath, Quota> quota : state.quotas().quotas()) {
-            addQuota(exported.system, quota.getKey(), quota.getValue(), state);
-        }
+        ExportedQuotas.write(state, exported.system);
         return exported;
     }
 
@@ -91,44 +81,5 @@ public final class ExportedTree {
                 (int) stat.aversion(),
                 owner,
                 stat.pzxid());
-    }
-
-    /** ZooKeeper stores a quota in two znodes; those that its clients have written already exist. */
-    private static void addQuota(ForeignTree tree, ZnodePath path, Quota quota, MachineState state) {
-        ForeignZnode directory = tree.find(SystemPaths.QUOTA.value());
-        for (String name : path.value().substring(1).split("/", -1)) {
-            if (directory == null) {
-                return;
-            }
-            if (!name.isEmpty()) {
-                directory = child(directory, name, "");
-            }
-        }
-        if (directory != null) {
-            Znode limited = state.tree().find(path);
-            long count = limited == null ? 0 : limited.descendants() + 1;
-            long bytes = limited == null ? 0 : limited.descendantBytes() + limited.dataLength();
-            child(
-                    directory,
-                    LIMITS,
-                    "count=" + limit(quota.softCount()) + ",bytes=" + limit(quota.softBytes()) + "=;byteHardLimit="
-                            + limit(quota.hardBytes()) + ";countHardLimit=" + limit(quota.hardCount()));
-            child(directory, STATS, "count=" + count + ",bytes=" + bytes);
-        }
-    }
-
-    private static long limit(OptionalLong limit) {
-        return limit.orElse(-1);
-    }
-
-    private static ForeignZnode child(ForeignZnode parent, String name, String data) {
-        ForeignZnode known = parent.children.get(name);
-        if (known != null) {
-            return known;
-        }
-        ForeignZnode made = new ForeignZnode(data.getBytes(UTF_8), ForeignTree.OPEN, new StatPersisted());
-        parent.children.put(name, made);
-        parent.stat.setCversion(parent.stat.getCversion() + 1);
-        return made;
     }
 }

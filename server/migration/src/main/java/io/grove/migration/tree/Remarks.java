@@ -143,6 +143,7 @@ public record Remarks(List<String> lines) {
             lines.add("Znodes whose versions or sequence numbers are beyond ZooKeeper's 32 bits, and wrap around: "
                     + withHighNumbers);
         }
+        lines.addAll(ExportedQuotas.remarks(state.quotas()));
         return new Remarks(lines);
     }
 }
