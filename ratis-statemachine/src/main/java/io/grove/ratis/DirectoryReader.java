@@ -179,6 +179,7 @@ final class DirectoryReader {
                 marker.map(MemberMarker::member).orElse(""),
                 state,
                 term,
+                index,
                 committedZxid,
                 isAll ? Optional.empty() : Optional.of(String.join("; ", damage)),
                 remarks(isAll ? damage : List.of()));

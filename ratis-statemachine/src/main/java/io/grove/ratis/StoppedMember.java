@@ -17,6 +17,7 @@ import java.util.Optional;
  *     members, which may be gone, know whether a majority had them
  * @param term term of its last entry. Of several members, the one with the highest term has everything that was
  *     acknowledged among them; with equal terms, the one with the highest zxid
+ * @param index index of its last entry
  * @param committedZxid zxid of the last command that this member knew as committed
  * @param damage faults that keep the rest of the data from being read; empty if there are none
  * @param remarks other facts about the directory, each a sentence without a full stop
@@ -27,6 +28,7 @@ public record StoppedMember(
         String member,
         MachineState state,
         long term,
+        long index,
         long committedZxid,
         Optional<String> damage,
         List<String> remarks) {

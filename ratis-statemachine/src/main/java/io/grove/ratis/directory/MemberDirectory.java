@@ -7,6 +7,7 @@ import io.grove.replication.MemberId;
 import io.grove.replication.Membership;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -50,10 +51,24 @@ public final class MemberDirectory {
         StorageGuard entered = guard;
         if (entered == null) {
             entered = StorageGuard.enter(settings, knownFeatureLevel);
+            removeStopMark(entered);
             guard = entered;
             standing = entered.standing();
         }
         return entered;
+    }
+
+    private void removeStopMark(StorageGuard entered) throws StartRejectedException {
+        Path directory = settings.storage().directory();
+        try {
+            StopMark.remove(directory);
+        } catch (IOException e) {
+            entered.close();
+            throw new StartRejectedException(
+                    StartRejectedException.Reason.NOT_WRITABLE,
+                    "data directory " + directory + " cannot be written: " + FileFault.text(e),
+                    e);
+        }
     }
 
     public void release() {
@@ -64,10 +79,21 @@ public final class MemberDirectory {
     void release(long waitMs) {
         StorageGuard entered = guard;
         guard = null;
-        awaitWrite(waitMs);
+        boolean isIdle = awaitWrite(waitMs);
         standing = MemberStanding.none(settings);
         if (entered != null) {
+            if (isIdle) {
+                markStopped();
+            }
             entered.close();
+        }
+    }
+
+    private void markStopped() {
+        try {
+            StopMark.write(settings.storage().directory());
+        } catch (IOException e) {
+            LOG.warn("event=stop_not_recorded folder={}: {}", settings.storage().directory(), FileFault.text(e));
         }
     }
 
@@ -152,19 +178,21 @@ public final class MemberDirectory {
         write(() -> standing.admit(seen, admission));
     }
 
-    private void awaitWrite(long waitMs) {
+    /** Returns whether no write is in progress any more. */
+    private boolean awaitWrite(long waitMs) {
         try {
             if (writing.tryLock(waitMs, TimeUnit.MILLISECONDS)) {
                 writing.unlock();
-            } else {
-                LOG.warn(
-                        "event=write_not_finished folder={} after_ms={}",
-                        settings.storage().directory(),
-                        waitMs);
+                return true;
             }
+            LOG.warn(
+                    "event=write_not_finished folder={} after_ms={}",
+                    settings.storage().directory(),
+                    waitMs);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        return false;
     }
 
     interface Change {

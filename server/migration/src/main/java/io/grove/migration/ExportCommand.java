@@ -40,14 +40,10 @@ import picocli.CommandLine.Parameters;
             "Writes one JSON object per znode and line, with data in Base64, or a ZooKeeper data directory without"
                     + " ephemeral znodes. 'grove import' reads both. Neither includes the access policy, so the"
                     + " export fails if closed paths protect znodes more than their ACLs do.",
-            "To go back to ZooKeeper without losing writes, stop the members, and pass their data directories instead"
-                    + " of a backup."
+            "To go back to ZooKeeper, stop the members, and pass their data directories instead of a backup."
         })
 public final class ExportCommand extends SnapshotFileCommand {
-    private static final String LATER_WRITES = "a backup does not show whether its ensemble still accepted writes."
-            + " ZooKeeper will lack any later writes, reuse their sequence numbers, and may reject running clients."
-            + " To lose nothing, stop the members and export their data directories:"
-            + " docs/tasks/go-back-to-zookeeper.md";
+    private static final String ALLOW_INCOMPLETE = "--allow-incomplete";
 
     private static final String GIVE_ACLS =
             "an export has no closed paths, so first give these znodes ACLs that name only their clients";
@@ -68,11 +64,20 @@ public final class ExportCommand extends SnapshotFileCommand {
                             + " file. All servers of an ensemble need the same data.")
     private @Nullable Path zookeeper;
 
+    @Option(
+            names = ALLOW_INCOMPLETE,
+            description = "With --zookeeper, accepts a source that may lack acknowledged writes: a backup, or the"
+                    + " directories of members that were running or have crashed.")
+    private boolean isIncompleteAllowed;
+
     @Mixin
     private final ExposureOption exposureOption = new ExposureOption();
 
     @Override
     public Integer call() throws IOException {
+        if (isIncompleteAllowed && zookeeper == null) {
+            throw wrongUsage(ALLOW_INCOMPLETE + " needs --zookeeper");
+        }
         if (others.isEmpty() && !Files.isDirectory(file())) {
             return super.call();
         }
@@ -83,33 +88,40 @@ public final class ExportCommand extends SnapshotFileCommand {
         } catch (RefusedException e) {
             return rejected(e.reason(), String.valueOf(e.getMessage()));
         }
-        if (!export(ensemble.newest().state())) {
+        if (!accepts(ensemble.doubt()) || !export(ensemble.newest().state())) {
             return GroveCli.REFUSED;
         }
-        caution("The export has the newest data of " + String.join(", ", ensemble.voters())
-                + ". It has all acknowledged writes, unless a member ran after its directory was copied.");
-        caution("Make sure that the members do not start again.");
-        return 0;
-    }
-
-    /** A copy does not show whether its member has stopped, so scripts get these lines too. */
-    private void caution(String text) {
-        if (output().format() == OutputFormat.TEXT) {
-            output().remark(text);
-        } else {
-            output().warning(text);
+        if (ensemble.doubt().isEmpty()) {
+            output().remark("The export has all acknowledged writes, from the newest data of "
+                    + String.join(", ", ensemble.voters()) + ".");
         }
+        output().remark("Make sure that the members do not start again.");
+        return 0;
     }
 
     @Override
     protected int run(MachineState state, long bytes) throws IOException {
-        if (!export(state)) {
-            return GroveCli.REFUSED;
+        Optional<String> doubt =
+                zookeeper == null ? Optional.empty() : Optional.of("a backup lacks the writes that followed it");
+        return accepts(doubt) && export(state) ? 0 : GroveCli.REFUSED;
+    }
+
+    /** Reports why writes may be missing, and returns whether the export may continue. */
+    private boolean accepts(Optional<String> doubt) {
+        if (doubt.isEmpty()) {
+            return true;
         }
-        if (zookeeper != null) {
-            output().warning(LATER_WRITES);
+        String problem = "acknowledged writes may be missing: " + doubt.get();
+        if (zookeeper == null || isIncompleteAllowed) {
+            output().warning(problem);
+            return true;
         }
-        return 0;
+        rejected(
+                "REFUSED",
+                "nothing was exported, because " + problem + ". To lose nothing, stop the members, and then copy and"
+                        + " export their data directories. For a rehearsal, or if that is impossible, add "
+                        + ALLOW_INCOMPLETE);
+        return false;
     }
 
     /** Exports a state, or reports why it cannot. Returns whether it was exported. */

@@ -7,7 +7,9 @@ import io.grove.machine.MachineState;
 import io.grove.ratis.StoppedMember;
 import io.grove.ratis.directory.DirectoryRejectedException;
 import io.grove.ratis.directory.MemberMemory;
+import io.grove.ratis.directory.StopMark;
 import io.grove.replication.EnsembleId;
+import io.grove.replication.MemberId;
 import io.grove.server.members.ConfigText;
 import io.grove.tree.SystemPaths;
 import io.grove.tree.Znode;
@@ -17,8 +19,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The final state of an ensemble, from the data directories of a majority of its voters. No single directory is enough,
@@ -27,20 +33,42 @@ import java.util.Set;
  *
  * @param newest the member with the most recent log
  * @param voters the voters whose directories were compared
+ * @param doubt why acknowledged writes may be missing; empty if a majority of the directories are final
  */
-record StoppedEnsemble(StoppedMember newest, List<String> voters) {
+record StoppedEnsemble(StoppedMember newest, List<String> voters, Optional<String> doubt) {
     /** The term comes first, because a deposed leader can have a longer log, whose end was never committed. */
     static final Comparator<StoppedMember> BY_RECENCY = Comparator.comparingLong(StoppedMember::term)
             .thenComparingLong(member -> member.state().zxid());
 
+    /** How far a directory reaches, and what it knows about the other members. */
+    private record Ending(Path directory, String member, long index, boolean isStopped, Map<MemberId, Long> others) {
+        /** Why the member may have accepted writes that this directory lacks; empty if it is the final one. */
+        Optional<String> doubt(List<Ending> all) {
+            if (!isStopped) {
+                return Optional.of(
+                        directory + " was copied while " + member + " ran, or that member did not stop" + " cleanly");
+            }
+            return all.stream()
+                    .filter(other -> other.others.getOrDefault(new MemberId(member), -1L) > index)
+                    .findFirst()
+                    .map(other -> directory + " is outdated: " + other.member + " knows that " + member
+                            + " ran after this copy was made");
+        }
+    }
+
     /** Reads at least one directory. Only two states are in memory at a time. */
     static StoppedEnsemble read(List<Path> directories) throws IOException, RefusedException {
         StoppedMember newest = null;
-        Set<String> members = new HashSet<>();
+        List<Ending> endings = new ArrayList<>();
         Set<EnsembleId> ensembles = new HashSet<>();
         for (Path directory : directories) {
             StoppedMember member = readIntact(directory);
-            members.add(member.member());
+            endings.add(new Ending(
+                    directory,
+                    member.member(),
+                    member.index(),
+                    StopMark.isOn(directory),
+                    MemberMemory.read(directory).others()));
             member.ensemble().ifPresent(ensembles::add);
             if (newest == null || BY_RECENCY.compare(member, newest) > 0) {
                 newest = member;
@@ -51,7 +79,8 @@ record StoppedEnsemble(StoppedMember newest, List<String> voters) {
         }
         MachineState state = Objects.requireNonNull(newest).state();
         // The majority comes first, because a minority may have missed the end of the move.
-        List<String> voters = requireMajority(members, state);
+        List<String> all = votersOf(state);
+        List<String> voters = requireMajority(endings, all);
         if (state.move().isRunning()) {
             throw new RefusedException(
                     "REFUSED",
@@ -64,7 +93,7 @@ record StoppedEnsemble(StoppedMember newest, List<String> voters) {
                     "REFUSED",
                     "these members have no znodes, and no move has reached them: start ZooKeeper with its own data");
         }
-        return new StoppedEnsemble(newest, voters);
+        return new StoppedEnsemble(newest, voters, doubt(endings, all));
     }
 
     /** Rejects a directory that may lack writes which its member has acknowledged. */
@@ -88,17 +117,41 @@ record StoppedEnsemble(StoppedMember newest, List<String> voters) {
         return member;
     }
 
-    /** Returns the voters among these members. */
-    private static List<String> requireMajority(Set<String> members, MachineState state) throws RefusedException {
+    private static List<String> votersOf(MachineState state) {
         Znode config = Objects.requireNonNull(state.tree().find(SystemPaths.CONFIG));
-        List<String> all = ConfigText.voters(new String(config.data(), UTF_8));
-        List<String> given = all.stream().filter(members::contains).toList();
-        if (2 * given.size() <= all.size()) {
+        return ConfigText.voters(new String(config.data(), UTF_8));
+    }
+
+    private static List<String> among(Stream<Ending> endings, List<String> voters) {
+        Set<String> members = endings.map(Ending::member).collect(Collectors.toSet());
+        return voters.stream().filter(members::contains).toList();
+    }
+
+    private static boolean isMajority(List<String> some, List<String> voters) {
+        return 2 * some.size() > voters.size();
+    }
+
+    /** The ensemble can commit nothing after a majority of its voters have stopped. */
+    private static Optional<String> doubt(List<Ending> endings, List<String> voters) {
+        Stream<Ending> last =
+                endings.stream().filter(ending -> ending.doubt(endings).isEmpty());
+        if (isMajority(among(last, voters), voters)) {
+            return Optional.empty();
+        }
+        return Optional.of(endings.stream()
+                .flatMap(ending -> ending.doubt(endings).stream())
+                .collect(Collectors.joining("; ")));
+    }
+
+    /** Returns the voters whose directories are given. */
+    private static List<String> requireMajority(List<Ending> endings, List<String> all) throws RefusedException {
+        List<String> given = among(endings.stream(), all);
+        if (!isMajority(given, all)) {
             throw new RefusedException(
                     "REFUSED",
                     "acknowledged writes may be missing, because the directories of " + given
                             + " are not a majority of the voters " + all + ". Pass the other directories, too. If they"
-                            + " are lost, export a backup from 'grove backup FILE --data DIR'");
+                            + " are lost, export a backup from 'grove backup FILE --data DIR' with --allow-incomplete");
         }
         return given;
     }

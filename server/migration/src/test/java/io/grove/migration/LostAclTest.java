@@ -112,7 +112,7 @@ final class LostAclTest {
         assertThat(run("import", Files.writeString(directory.resolve("export"), export), backup))
                 .isZero();
 
-        assertThat(run("export", backup, "--zookeeper", directory.resolve("back")))
+        assertThat(run("export", backup, "--zookeeper", directory.resolve("back"), "--allow-incomplete"))
                 .isZero();
 
         assertThat(SnapshotFile.read(directory.resolve("back/version-2/snapshot.2"))

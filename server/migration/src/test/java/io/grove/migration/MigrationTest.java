@@ -177,7 +177,7 @@ final class MigrationTest {
         }
 
         Path exported = directory.resolve("exported");
-        assertThat(run("export", backup.toString(), "--zookeeper=" + exported))
+        assertThat(run("export", backup.toString(), "--zookeeper=" + exported, "--allow-incomplete"))
                 .as(output.toString())
                 .isZero();
         try (EmbeddedZooKeeper server = EmbeddedZooKeeper.start(exported)) {

@@ -35,6 +35,8 @@ final class StoppedEnsembleTest {
     private static Path lagging;
     private static Path current;
     private static Path alsoCurrent;
+    /** A copy of {@link #current} from a stop before the last write. */
+    private static Path outdated;
 
     @TempDir
     private Path directory;
@@ -46,8 +48,14 @@ final class StoppedEnsembleTest {
         try (TestEnsemble grove = TestEnsemble.start(members, 3)) {
             grove.awaitConfig();
             String follower = grove.awaitFollower();
+            List<String> others =
+                    grove.running().stream().filter(id -> !id.equals(follower)).toList();
+            grove.stopMember(others.get(0));
+            outdated = copy(grove.directory(others.get(0)), members.resolve("outdated"));
+            grove.startMember(others.get(0));
+            grove.awaitReady();
+            assertThat(grove.directory(others.get(0)).resolve("grove.stopped")).doesNotExist();
             grove.stopMember(follower);
-            List<String> others = grove.running();
             String servers = "--servers=127.0.0.1:" + grove.clientPort(others.get(0));
             assertThat(run(new StringWriter(), "create", "/last", servers, "--timeout=60s"))
                     .isZero();
@@ -67,7 +75,7 @@ final class StoppedEnsembleTest {
                 .execute(Stream.of(arguments).map(String::valueOf).toArray(String[]::new));
     }
 
-    private int export(Path... sources) {
+    private int export(Object... sources) {
         Stream<String> command = Stream.of("export", "--zookeeper=" + exported());
         return run(output, Stream.concat(command, Stream.of(sources)).toArray());
     }
@@ -76,7 +84,7 @@ final class StoppedEnsembleTest {
         return directory.resolve("exported");
     }
 
-    private void assertRejected(String reason, Path... sources) {
+    private void assertRejected(String reason, Object... sources) {
         assertThat(export(sources)).as(output::toString).isEqualTo(GroveCli.REFUSED);
         assertThat(output.toString()).contains(reason);
         assertThat(exported()).doesNotExist();
@@ -102,7 +110,7 @@ final class StoppedEnsembleTest {
 
     private static StoppedMember member(long term, long zxid) {
         MachineState state = Restoration.above(MachineState.EMPTY, zxid);
-        return new StoppedMember("test", Optional.empty(), "m1", state, term, 0, Optional.empty(), List.of());
+        return new StoppedMember("test", Optional.empty(), "m1", state, term, 0, 0, Optional.empty(), List.of());
     }
 
     @Test
@@ -128,8 +136,32 @@ final class StoppedEnsembleTest {
         assertRejected("is missing or damaged", copy, lagging, alsoCurrent);
     }
 
+    @Test
+    void aMemberThatHasNotStoppedDoesNotCount() throws IOException {
+        Path copy = copyOf(current);
+        Files.deleteIfExists(copy.resolve("grove.stopped"));
+
+        assertRejected("did not stop cleanly", copy, lagging);
+        assertThat(export(copy, lagging, alsoCurrent)).as(output::toString).isZero();
+    }
+
+    @Test
+    void aCopyFromBeforeARestartDoesNotCount() {
+        assertRejected("ran after this copy", outdated, alsoCurrent);
+    }
+
+    @Test
+    void theFlagExportsDataThatMayBeIncomplete() {
+        assertThat(export(outdated, alsoCurrent, "--allow-incomplete")).isZero();
+
+        assertThat(output.toString()).contains("warning", "may be missing").doesNotContain("all acknowledged writes");
+    }
+
     private Path copyOf(Path member) throws IOException {
-        Path copy = directory.resolve("copy");
+        return copy(member, directory.resolve("copy"));
+    }
+
+    private static Path copy(Path member, Path copy) throws IOException {
         try (Stream<Path> files = Files.walk(member)) {
             for (Path file : files.toList()) {
                 Files.copy(file, copy.resolve(member.relativize(file)));
@@ -150,14 +182,6 @@ final class StoppedEnsembleTest {
     }
 
     @Test
-    void scriptsLearnWhatTheExportReliesOn() {
-        assertThat(run(output, "export", current, lagging, "--zookeeper=" + exported(), "--json"))
-                .isZero();
-
-        assertThat(output.toString()).contains("\"warning\"", "unless a member ran");
-    }
-
-    @Test
     void anotherEnsembleAndAnUnfinishedMoveAreRejected() throws Exception {
         Path moving;
         try (TestEnsemble grove = TestEnsemble.start(directory.resolve("other"), 1);
@@ -172,11 +196,11 @@ final class StoppedEnsembleTest {
     }
 
     @Test
-    void onlyABackupThatIsExportedToZooKeeperWarnsOfLaterWrites() {
+    void aBackupNeedsTheFlagOnlyForZooKeeper() {
         assertThat(run(output, "export", members.resolve("live.grove"))).isZero();
         assertThat(output.toString()).doesNotContain("warning");
 
-        assertThat(export(members.resolve("live.grove"))).isZero();
-        assertThat(output.toString()).contains("warning", "later writes", "stop the members");
+        assertRejected("stop the members", members.resolve("live.grove"));
+        assertThat(export(members.resolve("live.grove"), "--allow-incomplete")).isZero();
     }
 }

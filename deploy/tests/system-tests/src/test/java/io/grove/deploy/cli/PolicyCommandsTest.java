@@ -386,8 +386,12 @@ class PolicyCommandsTest {
 
         assertThat(local.ok("snapshot", "inspect", backup, "--json"))
                 .contains("\"users\":" + admin.policy().join().users().size() + ",");
-        Outcome export =
-                local.run("export", backup, "--zookeeper=" + directory.resolve("zookeeper"), "--allow-exposure");
+        Outcome export = local.run(
+                "export",
+                backup,
+                "--zookeeper=" + directory.resolve("zookeeper"),
+                "--allow-exposure",
+                "--allow-incomplete");
         assertThat(export.exitCode()).as("%s", export).isZero();
         assertThat(export.err()).contains("lacks the policy");
         assertThat(export.out()).contains("name user: or jwt:");

@@ -216,7 +216,7 @@ class ProtectedCopiesTest {
         Path zookeeper = directory.resolve("zookeeper");
         admin.ok("backup", backup);
 
-        assertThat(rejected(LOCAL, "export", backup, "--zookeeper=" + zookeeper))
+        assertThat(rejected(LOCAL, "export", backup, "--zookeeper=" + zookeeper, "--allow-incomplete"))
                 .contains("readable to every client: /hr", "writable by every client: /config")
                 .doesNotContain("/zookeeper");
         assertThat(zookeeper).doesNotExist();

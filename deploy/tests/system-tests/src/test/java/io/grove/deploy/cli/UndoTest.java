@@ -454,7 +454,12 @@ class UndoTest {
         assertThat(restore(ann, "/highest", then)).contains("more than 15 digits restart: /highest");
         assertThat(ann.ok("create", "-s", "/highest/job-")).contains("job-" + (FirstNumbers.MAX + 1));
         ann.ok("backup", directory.resolve("high").toString());
-        assertThat(new Commands(List.of()).ok("export", directory + "/high", "--zookeeper=" + directory + "/zookeeper"))
+        assertThat(new Commands(List.of())
+                        .ok(
+                                "export",
+                                directory + "/high",
+                                "--zookeeper=" + directory + "/zookeeper",
+                                "--allow-incomplete"))
                 .contains("beyond ZooKeeper's 32 bits");
     }
 
