@@ -78,8 +78,9 @@ class ZooKeeper:
 
     def move(self, ensemble: Ensemble) -> None:
         """Run `grove move`, and follow its instructions."""
+        fence = f"'{ensemble.launcher}' move-fence '{self._run.directory}'/zookeeper$ZOOKEEPER_ID/zoo.cfg"
         command = subprocess.Popen(
-            [ensemble.launcher, "move", self._config(VOTER_HOSTS[0]), "--timeout=2m"],
+            [ensemble.launcher, "move", self._config(VOTER_HOSTS[0]), "--timeout=2m", "--fence-command", fence],
             env={**environ, **ensemble.environment(), "GROVE_JAVA_OPTS": _flags(self._jaas)[-1]},
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,

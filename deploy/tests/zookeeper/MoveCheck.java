@@ -155,10 +155,14 @@ public final class MoveCheck {
                 members,
                 "--timeout=2m",
                 "--stop-command",
-                "kill $(printenv PID_$ZOOKEEPER_ID)");
+                "kill $(printenv PID_$ZOOKEEPER_ID)",
+                "--fence-command",
+                "\"$LAUNCHER\" move-fence \"$(printenv CONFIG_$ZOOKEEPER_ID)\"");
+        builder.environment().put("LAUNCHER", grove());
         for (int n : SERVERS) {
             builder.environment()
                     .put("PID_" + n, "" + processes.get("zookeeper" + n).pid());
+            builder.environment().put("CONFIG_" + n, config(n).toString());
         }
         Process command = builder.redirectErrorStream(true).start();
         processes.put("move", command);

@@ -24,7 +24,7 @@ final class HelpLayout extends Help {
             "Access control: acl user role access tenant quota can-i whoami certs",
             "Monitor an ensemble: status doctor top sessions audit bench",
             "Run an ensemble: server init prepare members upgrade backup snapshot history",
-            "Move from ZooKeeper: move-check move import export");
+            "Move from ZooKeeper: move-check move move-fence import export");
 
     private final List<OptionSpec> omitted;
 

@@ -9,6 +9,7 @@ import io.grove.migration.check.MemberLimits;
 import io.grove.migration.check.SourceLoad;
 import io.grove.migration.config.ZooCfg;
 import io.grove.migration.remote.VoterSurvey;
+import io.grove.migration.stop.Fencing;
 import io.grove.migration.stop.SwitchOptions;
 import io.grove.migration.tree.ForeignTree;
 import java.io.IOException;
@@ -16,7 +17,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Checks that the members can take over ZooKeeper's clients. An operator who stops the servers by hand can weigh a
+ * Checks that the members can take over ZooKeeper's clients for good. An operator who stops the servers by hand can weigh a
  * warning first. With a stop command nobody does, so the same finding fails the move.
  */
 final class MoveChecks implements Move.Precondition {
@@ -24,6 +25,7 @@ final class MoveChecks implements Move.Precondition {
     private final VoterSurvey zookeeper;
     private final ClientConfig grove;
     private final SwitchOptions options;
+    private final Fencing fencing;
     private final Consumer<String> progress;
     private boolean losesCuratorClients;
 
@@ -32,11 +34,13 @@ final class MoveChecks implements Move.Precondition {
             VoterSurvey zookeeper,
             ClientConfig grove,
             SwitchOptions options,
+            Fencing fencing,
             Consumer<String> progress) {
         this.config = config;
         this.zookeeper = zookeeper;
         this.grove = grove;
         this.options = options;
+        this.fencing = fencing;
         this.progress = progress;
     }
 
@@ -63,6 +67,10 @@ final class MoveChecks implements Move.Precondition {
         if (curator.isPresent()) {
             losesCuratorClients = true;
             report(curator.get(), ". If no client uses Curator, add --ignore-client-addresses");
+        }
+        Optional<String> unfenced = fencing.obstacle();
+        if (unfenced.isPresent()) {
+            report(unfenced.get(), ". Add --fence-command, or pass each server's zoo.cfg if they are on this machine");
         }
     }
 

@@ -8,7 +8,6 @@ import io.grove.cli.JsonLine;
 import io.grove.cli.OutputOptions;
 import io.grove.cli.StopSignal;
 import io.grove.client.GroveException;
-import io.grove.migration.config.ServerConfig;
 import io.grove.migration.config.Voters;
 import io.grove.migration.config.ZooCfg;
 import io.grove.migration.remote.QuorumAccess;
@@ -16,10 +15,10 @@ import io.grove.migration.remote.VoterSurvey;
 import io.grove.migration.source.DirectoryProof;
 import io.grove.migration.source.FinishedMove;
 import io.grove.migration.source.FollowedEnsemble;
-import io.grove.migration.source.ServerDirectory;
 import io.grove.migration.source.Source;
 import io.grove.migration.source.StandaloneServer;
 import io.grove.migration.stop.AutomaticSwitch;
+import io.grove.migration.stop.Fencing;
 import io.grove.migration.stop.SwitchOptions;
 import io.grove.server.time.SystemTicker;
 import io.grove.server.time.Ticker;
@@ -46,18 +45,22 @@ import picocli.CommandLine.Parameters;
             "Moves a live ZooKeeper 3.4 to 3.9, with its sessions, into an empty ensemble.",
             "Clients notice only a restart. The command copies and follows the running ZooKeeper, and stops it with"
                     + " --stop-command, or tells you when to stop it. Then it verifies that it has all acknowledged"
-                    + " writes, and lets Grove serve. Needs ADMIN on /zookeeper, and the superuser or a member's"
-                    + " operator.auth if ZooKeeper restricts that znode."
+                    + " writes, lets Grove serve, and fences the servers so that they cannot start again. Needs ADMIN"
+                    + " on /zookeeper, and the superuser or a member's operator.auth if ZooKeeper restricts that znode."
         },
         footer = {
             "",
-            "The command writes nothing to ZooKeeper, and can be repeated after any failure. 'grove move-check' prints"
-                    + " the settings that the members need.",
-            "Exit codes: 0 Grove serves, 1 rejected, 2 usage, 3 no connection to Grove, 5 Grove serves, but the data"
-                    + " of an earlier move could not be compared, or a stopped server has started again: ZooKeeper must"
-                    + " not run."
+            "The command writes nothing to ZooKeeper before Grove serves, and can be repeated after any failure."
+                    + " 'grove move-check' prints the settings that the members need.",
+            "Exit codes: 0 Grove serves, and ZooKeeper cannot form a quorum again, 1 rejected, 2 usage, 3 no connection"
+                    + " to Grove, 5 Grove serves, but too few servers are fenced, a stopped server has started again,"
+                    + " or the data of an earlier move could not be compared."
         })
 public final class MoveCommand extends BaseCommand {
+    private static final String FENCED = "ZooKeeper is fenced, and cannot start again.";
+    private static final String UNCHANGED =
+            ". Nothing was copied or fenced: run 'grove move-fence ZOO.CFG' on each host of the moved ZooKeeper";
+
     @Parameters(
             index = "0",
             paramLabel = "ZOO.CFG",
@@ -115,16 +118,15 @@ public final class MoveCommand extends BaseCommand {
         try (MoveSteps steps = new MoveSteps(connection.configWithoutSession(), ticker, this::printRemark)) {
             ZooCfg config = ZooCfg.read(file);
             VoterSurvey survey = VoterSurvey.take(config);
-            if (survey.voters().isSingle() && config.get("dataDir").isEmpty() && others.size() == 1) {
-                config = config.withDataDir(others.getFirst());
-            } else {
+            MoveDirectories directories = new MoveDirectories(config, others, survey);
+            if (!directories.isEmbedded()) {
                 requireUsage(survey.voters());
             }
             MoveCalls.Progress before = steps.ask(connection.waiting());
             if (before.isFinished()) {
-                return reportFinished(config, survey, before.sourceZxid());
+                return reportFinished(directories, before.sourceZxid(), signal, ticker);
             }
-            return move(config, survey, steps, signal, ticker);
+            return move(directories, steps, signal, ticker);
         } catch (AccessDeniedException e) {
             throw e; // The message is only a path; the error handler shared by all commands adds the explanation.
         } catch (GroveException e) {
@@ -139,17 +141,22 @@ public final class MoveCommand extends BaseCommand {
         }
     }
 
-    private int move(ZooCfg config, VoterSurvey survey, MoveSteps steps, StopSignal signal, Ticker ticker)
+    private int move(MoveDirectories directories, MoveSteps steps, StopSignal signal, Ticker ticker)
             throws IOException, InterruptedException {
-        MoveChecks checks =
-                new MoveChecks(config, survey, connection.configWithoutSession(), switching, this::printRemark);
-        List<Voters.Server> restarted;
-        try (Source source = source(config, survey, ticker);
+        ZooCfg config = directories.config();
+        VoterSurvey survey = directories.survey();
+        MoveChecks checks;
+        int exitCode;
+        try (Source source = source(directories, ticker);
                 AutomaticSwitch automatic =
                         switching.prepare(source, config, survey.voters(), ticker, this::printRemark)) {
             if (automatic != null) {
                 var _ = signal.stopped().thenRun(automatic::cancel);
             }
+            Fencing fencing = switching.fencing(
+                    survey.voters(), directories.fences(stopped == null), signal.stopped(), ticker, this::printRemark);
+            checks = new MoveChecks(
+                    config, survey, connection.configWithoutSession(), switching, fencing, this::printRemark);
             Move.Done done;
             try {
                 done = new Move(steps, checks, automatic, !isDigestIgnored, ticker, this::printRemark).run(source);
@@ -159,22 +166,49 @@ public final class MoveCommand extends BaseCommand {
                         .ifPresent(this::printRemark);
                 throw e;
             }
-            restarted = automatic == null ? List.of() : automatic.finish();
-            if (restarted.isEmpty()) {
-                printResult(done);
-            }
+            exitCode = conclude(done, fencing, automatic, source, survey.voters());
         } catch (IOException | GroveException | IllegalArgumentException e) {
             printRemark(steps.recovery());
             throw e;
         }
-        if (switching.isAutomatic() && restarted.isEmpty()) {
+        if (switching.isAutomatic() && exitCode == 0) {
             checks.confirmPorts();
         }
         if (checks.losesCuratorClients()) {
             printRemark(
                     "warning: restart the Curator clients with the members' addresses, or they will not find Grove");
         }
-        return restarted.isEmpty() ? 0 : reportRestart(restarted);
+        return exitCode;
+    }
+
+    /** Once Grove serves, fences ZooKeeper, and checks that no server has started before its fence. */
+    private int conclude(
+            Move.Done done, Fencing fencing, @Nullable AutomaticSwitch automatic, Source source, Voters voters)
+            throws InterruptedException {
+        if (automatic != null) {
+            automatic.reportOutage();
+        }
+        Optional<String> unfenced = fencing.run();
+        List<Voters.Server> restarted = automatic == null
+                ? voters.orStandalone().stream().filter(source::runs).toList()
+                : automatic.finish();
+        unfenced.ifPresent(this::reportUnfenced);
+        if (!restarted.isEmpty()) {
+            return reportRestart(restarted);
+        }
+        if (unfenced.isPresent()) {
+            return GroveCli.DEGRADED;
+        }
+        printResult(done);
+        return 0;
+    }
+
+    private void reportUnfenced(String problem) {
+        output.output()
+                .failure(
+                        "NOT_FENCED",
+                        "Grove serves, with all acknowledged writes, but ZooKeeper may start again: " + problem,
+                        Optional.empty());
     }
 
     private int reportRestart(List<Voters.Server> restarted) {
@@ -194,28 +228,38 @@ public final class MoveCommand extends BaseCommand {
     }
 
     /**
-     * Reports an earlier, finished move. That is not a success if the source is another ZooKeeper, or has been
-     * restarted.
+     * Reports an earlier, finished move, and completes its fencing. A source that may be another ZooKeeper is not
+     * fenced.
      */
-    private int reportFinished(ZooCfg config, VoterSurvey survey, long zxid) throws IOException {
+    private int reportFinished(MoveDirectories directories, long zxid, StopSignal signal, Ticker ticker)
+            throws IOException, InterruptedException {
         printRemark("Grove already serves after an earlier move. Do not start the old ZooKeeper");
         String finished = "a move into this ensemble has finished at ZooKeeper's zxid 0x%x, but ".formatted(zxid);
         try {
-            compare(config, survey, zxid);
+            compare(directories, zxid);
         } catch (FinishedMove.Mismatch e) {
-            throw new IOException(finished + e.getMessage() + ". Nothing was copied", e);
+            throw new IOException(finished + e.getMessage() + UNCHANGED, e);
         } catch (IOException | GroveException | IllegalArgumentException e) {
             String reason = e.getMessage() + (e instanceof AccessDeniedException ? " is not readable" : "");
-            output.output().failure("NOT_COMPARED", finished + reason + ". Nothing was copied", Optional.empty());
+            output.output().failure("NOT_COMPARED", finished + reason + UNCHANGED, Optional.empty());
+            return GroveCli.DEGRADED;
+        }
+        Voters voters = directories.survey().voters();
+        Optional<String> unfenced = switching
+                .fencing(voters, directories.fences(false), signal.stopped(), ticker, this::printRemark)
+                .run();
+        if (unfenced.isPresent()) {
+            reportUnfenced(unfenced.get());
             return GroveCli.DEGRADED;
         }
         String text = "A move into this ensemble has already finished, at ZooKeeper's zxid 0x" + Long.toHexString(zxid)
-                + "; nothing was copied now. Grove matches the given data.";
+                + "; nothing was copied now. Grove matches the given data. " + FENCED;
         output.output().result(new JsonLine().put("zxid", zxid).put("finished_before", true), zxid, text);
         return 0;
     }
 
-    private void compare(ZooCfg config, VoterSurvey survey, long zxid) throws IOException {
+    private void compare(MoveDirectories given, long zxid) throws IOException {
+        VoterSurvey survey = given.survey();
         if (survey.isAnyRunning()) {
             throw new FinishedMove.Mismatch("a server is running");
         }
@@ -223,9 +267,9 @@ public final class MoveCommand extends BaseCommand {
         List<Source.Item> data;
         boolean isPartial = false;
         if (voters.isSingle()) {
-            data = new StandaloneServer(config, survey, false, this::printRemark).whole();
+            data = new StandaloneServer(given.config(), survey, false, this::printRemark).whole();
         } else {
-            DirectoryProof directories = directories(config, voters);
+            DirectoryProof directories = given.proof();
             if (!directories.isEnoughFor(voters)) {
                 throw new IOException(
                         "its data can be compared only with the data directories of a majority: pass them");
@@ -239,32 +283,16 @@ public final class MoveCommand extends BaseCommand {
         FinishedMove.compare(connection.configWithoutSession(), zxid, data, isPartial);
     }
 
-    private Source source(ZooCfg config, VoterSurvey survey, Ticker ticker) throws IOException {
+    private Source source(MoveDirectories directories, Ticker ticker) throws IOException {
+        ZooCfg config = directories.config();
+        VoterSurvey survey = directories.survey();
         Voters voters = survey.voters();
         if (voters.isSingle()) {
             return new StandaloneServer(config, survey, stopped != null, this::printRemark);
         }
         QuorumAccess access = QuorumAccess.of(config);
         Set<Long> declared = stopped == null ? Set.of() : stopped;
-        return new FollowedEnsemble(voters, access, directories(config, voters), declared, ticker, this::printRemark)
-                .start();
-    }
-
-    private DirectoryProof directories(ZooCfg config, Voters voters) throws IOException {
-        List<ServerDirectory> directories = new ArrayList<>();
-        // If the config file is a copy, its dataDir is on another machine.
-        ServerDirectory own = config.get("dataDir").isEmpty() ? null : new ServerDirectory(ServerConfig.of(config));
-        if (own != null
-                && own.exists()
-                && voters.servers().containsKey(own.number().orElse(-1))) {
-            directories.add(own);
-        }
-        voters.requireAddresses(
-                directories.isEmpty() ? -1 : directories.getFirst().number().orElse(-1));
-        for (Path other : others) {
-            directories.add(ServerDirectory.of(other));
-        }
-        return DirectoryProof.of(directories, voters);
+        return new FollowedEnsemble(voters, access, directories.proof(), declared, ticker, this::printRemark).start();
     }
 
     private void printResult(Move.Done done) {
@@ -279,9 +307,6 @@ public final class MoveCommand extends BaseCommand {
                 .result(
                         fields,
                         done.zxid(),
-                        List.of(
-                                text,
-                                "It has all acknowledged writes: " + done.proof() + ".",
-                                "Make sure that ZooKeeper does not start again."));
+                        List.of(text, "It has all acknowledged writes: " + done.proof() + ".", FENCED));
     }
 }

@@ -1,11 +1,14 @@
 package io.grove.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.grove.api.internal.net.FreePorts;
 import io.grove.cli.GroveCli;
 import io.grove.differential.EmbeddedZooKeeper;
+import io.grove.migration.config.ServerConfig;
+import io.grove.migration.stop.Fence;
 import io.grove.server.testing.TestEnsemble;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -89,6 +92,8 @@ final class SingleServerMoveTest {
                     .until(() -> zk.exists("/box", false) == null && zk.exists("/abandoned", false) == null);
             assertThat(move(grove)).isZero();
             assertThat(output.toString()).contains("has already finished");
+            assertThatThrownBy(() -> EmbeddedZooKeeper.start(directory).close())
+                    .hasStackTraceContaining("log.7fffffffffffffff");
         }
     }
 
@@ -110,6 +115,7 @@ final class SingleServerMoveTest {
 
             assertThat(output.toString()).contains("zxid 0x200000000.");
             client.readAt(grove.zookeeperPort("m1"));
+            fence(directory).remove();
             try (LeadingZooKeeper third = LeadingZooKeeper.start(directory);
                     Client other = new Client("127.0.0.1:" + third.clientPort())) {
                 other.readAt(third.clientPort());
@@ -132,16 +138,19 @@ final class SingleServerMoveTest {
             String port = "\nclientPort=" + FreePorts.next();
             // An embedded server's configuration may name no dataDir.
             Files.writeString(directory.resolve("zoo.cfg"), port);
-            assertThat(move(grove, directory.resolve("moved").toString(), "--stopped"))
-                    .as(output.toString())
-                    .isZero();
+            assertThat(move(grove, directory.resolve("moved").toString(), "--stopped", "--json"))
+                    .as("a directory that may be a copy")
+                    .isEqualTo(GroveCli.DEGRADED);
+            assertThat(output.toString()).contains("\"error\":\"NOT_FENCED\"");
 
             Files.writeString(directory.resolve("zoo.cfg"), "dataDir=moved" + port);
             assertThat(move(grove)).as(output.toString()).isZero();
+            assertThat(fence(directory.resolve("moved")).isPlaced()).isTrue();
 
             Files.writeString(directory.resolve("zoo.cfg"), "dataDir=other" + port);
             assertThat(move(grove)).as("the same zxid, but other data").isOne();
             assertThat(output.toString()).contains("/a differs");
+            assertThat(fence(directory.resolve("other")).isPlaced()).isFalse();
 
             String line = "server.%d=127.0.0.1:1:%d\n";
             Files.writeString(
@@ -179,6 +188,10 @@ final class SingleServerMoveTest {
         }
     }
 
+    private static Fence fence(Path data) {
+        return new Fence(new ServerConfig(data, data));
+    }
+
     private static void fill(ZooKeeper zk) throws Exception {
         zk.create("/app", new byte[1], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         zk.create("/app/lock", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
@@ -208,6 +221,7 @@ final class SingleServerMoveTest {
             assertThat(move(grove)).isOne();
 
             assertThat(output.toString()).contains("needs an empty ensemble");
+            assertThat(fence(directory.resolve("data")).isPlaced()).isFalse();
             assertThat(client.zk.exists("/app/lock", false)).isNotNull();
         }
     }

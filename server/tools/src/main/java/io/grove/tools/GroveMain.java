@@ -9,6 +9,7 @@ import io.grove.migration.ExportCommand;
 import io.grove.migration.ImportCommand;
 import io.grove.migration.MoveCheckCommand;
 import io.grove.migration.MoveCommand;
+import io.grove.migration.MoveFenceCommand;
 import io.grove.server.ReloadSignal;
 import io.grove.server.ServerMain;
 import io.grove.server.ServerVersion;
@@ -94,6 +95,7 @@ public final class GroveMain {
             MoveCheckCommand.class,
             ImportCommand.class,
             MoveCommand.class,
+            MoveFenceCommand.class,
             ExportCommand.class
         };
     }

@@ -77,6 +77,11 @@ public record Voters(SortedMap<Long, Server> servers, boolean isMajority, List<S
         return new Voters(servers, isMajority, observers);
     }
 
+    /** The voters, or the server of a configuration that lists none. */
+    public List<Server> orStandalone() {
+        return servers.isEmpty() ? List.of(Server.STANDALONE) : List.copyOf(servers.values());
+    }
+
     /** All servers of the configuration. */
     public List<Server> withObservers() {
         return Stream.concat(servers.values().stream(), observers.stream()).toList();

@@ -17,7 +17,9 @@ public final class DataDirectory {
     private static final String SNAPSHOT = "snapshot.";
     private static final String LOG = "log.";
     /** The directory in which ZooKeeper keeps its files. */
-    private static final String INNER = "version-2";
+    public static final String INNER = "version-2";
+    /** The name of the file that fences a server. It is not a transaction log, although ZooKeeper takes it for one. */
+    public static final String FENCE = LOG + Long.toHexString(Long.MAX_VALUE);
 
     private static final long FIRST_OF_ENSEMBLE = 1L << 32 | 1;
 
@@ -191,6 +193,7 @@ public final class DataDirectory {
         try (Stream<Path> files = Files.list(inner(directory))) {
             return files.filter(file ->
                             file.getFileName().toString().matches("\\Q" + prefix + "\\E[0-9a-f]+(\\.gz|\\.snappy)?"))
+                    .filter(file -> !file.endsWith(FENCE))
                     .sorted(Comparator.comparingLong(file -> zxid(file, prefix)))
                     .toList();
         }

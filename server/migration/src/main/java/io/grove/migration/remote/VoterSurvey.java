@@ -4,6 +4,7 @@ import io.grove.migration.config.Voters;
 import io.grove.migration.config.ZooCfg;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -12,10 +13,14 @@ import java.util.TreeMap;
  * from 3.5 on sends the configuration that it uses.
  * @param voters the voters that the running servers name; the file's voters if no server names any
  * @param isConfirmed whether a running server has named them
- * @param isAnyRunning whether any server has responded
+ * @param running the ids of the servers that have responded
  * @param configurations what each running server names; the file's configuration if no server names any
  */
-public record VoterSurvey(Voters voters, boolean isConfirmed, boolean isAnyRunning, List<Voters> configurations) {
+public record VoterSurvey(Voters voters, boolean isConfirmed, Set<Long> running, List<Voters> configurations) {
+    public boolean isAnyRunning() {
+        return !running.isEmpty();
+    }
+
     /** Queries the servers, and fails if they disagree. */
     public static VoterSurvey take(ZooCfg config) throws IOException {
         Voters listed = Voters.of(config);
@@ -34,7 +39,7 @@ public record VoterSurvey(Voters voters, boolean isConfirmed, boolean isAnyRunni
                 .findFirst()
                 .orElse(null);
         if (named == null) {
-            return new VoterSurvey(listed, false, !responses.isEmpty(), List.of(listed));
+            return new VoterSurvey(listed, false, Set.copyOf(responses.keySet()), List.of(listed));
         }
         SortedMap<Long, Voters.Server> servers = new TreeMap<>(named.servers());
         Voters voters = new Voters(servers, named.isMajority() && listed.isMajority(), named.observers());
@@ -48,7 +53,7 @@ public record VoterSurvey(Voters voters, boolean isConfirmed, boolean isAnyRunni
         return new VoterSurvey(
                 new Voters(servers, voters.isMajority(), voters.observers()),
                 true,
-                true,
+                Set.copyOf(responses.keySet()),
                 List.copyOf(responses.values()));
     }
 }

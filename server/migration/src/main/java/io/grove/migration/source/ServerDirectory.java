@@ -42,6 +42,10 @@ public final class ServerDirectory {
         return directory;
     }
 
+    public ServerConfig paths() {
+        return paths;
+    }
+
     Path path() {
         return paths.snapshots();
     }

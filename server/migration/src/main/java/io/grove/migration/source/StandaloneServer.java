@@ -242,9 +242,7 @@ public final class StandaloneServer implements Source {
                     + " may be an old copy. Write once, or add a clientPort that answers srvr, or stop it and repeat"
                     + " the command with --stopped");
         }
-        Voters.Server server =
-                survey.voters().servers().values().stream().findFirst().orElse(Voters.Server.STANDALONE);
-        return new Instruction("stop ZooKeeper", List.of(server), List.of());
+        return new Instruction("stop ZooKeeper", survey.voters().orStandalone(), List.of());
     }
 
     @Override

@@ -265,18 +265,22 @@ public final class AutomaticSwitch implements AutoCloseable {
         return servers.stream().map(Voters.Server::number).sorted().toList();
     }
 
+    /** Reports the length of the outage. Call it as soon as Grove serves. */
+    public void reportOutage() {
+        if (isOutage) {
+            progress.accept(
+                    "the switch took %,d ms".formatted(TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - outageNanos)));
+        }
+    }
+
     /**
-     * After Grove has begun to serve, waits for the last commands, and watches for a supervisor that restarts servers.
+     * After the fencing, waits for the last commands, and watches for a server that has started before its fence.
      *
      * @return the servers that are running again
      */
     public List<Voters.Server> finish() throws InterruptedException {
-        long servingNanos = ticker.nanos();
-        if (isOutage) {
-            progress.accept("the switch took %,d ms; checking that ZooKeeper stays stopped"
-                    .formatted(TimeUnit.NANOSECONDS.toMillis(servingNanos - outageNanos)));
-        }
-        while (!hasPassed(servingNanos, RESTART_WATCH) || isAnyCommandDue()) {
+        long beganNanos = ticker.nanos();
+        while (!hasPassed(beganNanos, RESTART_WATCH) || isAnyCommandDue()) {
             if (cancelled.await(POLL_MS, TimeUnit.MILLISECONDS)) {
                 break;
             }

@@ -1,4 +1,4 @@
-/** Stops ZooKeeper's servers with the operator's command, at the end of {@code grove move}. */
+/** Stops and fences ZooKeeper's servers, at the end of {@code grove move}. */
 @NullMarked
 package io.grove.migration.stop;
 

@@ -160,6 +160,6 @@ final class VoterSurveyTest {
     @Test
     void anOldServerConfirmsNothing() throws IOException {
         assertThat(VoterSurvey.of(voters(THREE), new TreeMap<>(Map.of(1L, voters("")))))
-                .isEqualTo(new VoterSurvey(voters(THREE), false, true, List.of(voters(THREE))));
+                .isEqualTo(new VoterSurvey(voters(THREE), false, Set.of(1L), List.of(voters(THREE))));
     }
 }

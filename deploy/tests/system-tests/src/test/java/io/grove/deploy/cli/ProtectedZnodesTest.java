@@ -40,7 +40,8 @@ class ProtectedZnodesTest {
             "snapshot",
             "import",
             "export",
-            "move-check");
+            "move-check",
+            "move-fence");
 
     /**
      * The commands that run until they are stopped, or need another system. They make only calls that the other

@@ -198,9 +198,17 @@ final class MovingZooKeeper implements AutoCloseable {
         List<String> arguments = new ArrayList<>(List.of(
                 "move", config(1).toString(), "--servers", grove.layout().clientAddresses(), "--timeout=60s"));
         arguments.addAll(List.of(more));
+        arguments.add("--fence-command=" + fenceCommand());
         String name = "move" + commands.size();
         commands.add(ChildProcess.start(name, Distribution.launcher().command(arguments), directory));
         return new Run(commands.get(commands.size() - 1), directory.resolve(name + ".err"));
+    }
+
+    private String fenceCommand() {
+        return Distribution.launcher().command(List.of("move-fence")).command().stream()
+                        .map(word -> "'" + word + "' ")
+                        .collect(Collectors.joining())
+                + "'" + directory + "'/zoo$ZOOKEEPER_ID.cfg";
     }
 
     /** One run of {@code grove move}. */
@@ -237,7 +245,7 @@ final class MovingZooKeeper implements AutoCloseable {
         Distribution.longDeadline().await("writes", () -> acknowledged.size() > before + 100);
     }
 
-    /** Asserts that the clients kept their sessions on Grove, and that no acknowledged write is missing. */
+    /** Asserts that the clients kept their sessions on Grove, that no write is missing, and that ZooKeeper is fenced. */
     void assertMoved() throws Exception {
         for (int server : SERVERS) {
             assertThat(server(server).isAlive()).isFalse();
@@ -257,6 +265,8 @@ final class MovingZooKeeper implements AutoCloseable {
             reader.blocking().children("/load").forEach(name -> missing.remove("/load/" + name));
             assertThat(missing).isEmpty();
         }
+        startServer(2);
+        assertThat(server(2).awaitExit(Distribution.longDeadline())).isTrue();
     }
 
     @Override

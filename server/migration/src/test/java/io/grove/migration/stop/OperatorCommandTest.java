@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the stop commands are POSIX shell scripts")
-final class StopCommandTest {
+final class OperatorCommandTest {
     private static final Duration LONG = Duration.ofMinutes(1);
 
     private final List<String> printed = new CopyOnWriteArrayList<>();
@@ -31,8 +31,10 @@ final class StopCommandTest {
     @ParameterizedTest
     @CsvSource({"zk-0.zk_headless.example.,zk-0.zk_headless.example.", "192.0.2.1,192.0.2.1", "[fe80::1%a],fe80::1%a"})
     void theCommandGetsTheServerAndNoInput(String host, String passed) throws IOException {
-        AutomaticSwitch.Run run = new StopCommand(
-                        "cat; echo $ZOOKEEPER_SPARE $ZOOKEEPER_ID $ZOOKEEPER_HOST >&2; exit 3", printed::add)
+        AutomaticSwitch.Run run = new OperatorCommand(
+                        "stop command",
+                        "cat; echo $ZOOKEEPER_SPARE $ZOOKEEPER_ID $ZOOKEEPER_HOST >&2; exit 3",
+                        printed::add)
                 .start(server(host), true);
 
         await().atMost(LONG).until(() -> run.exitCode().isPresent() && !printed.isEmpty());
@@ -45,24 +47,27 @@ final class StopCommandTest {
     @ValueSource(strings = {"$(id)", "`id`", "a&b", "a'b", "zk*", "-oProxyCommand=id", "[$(id)]", "0.0.0.0", "[::]"})
     void anAddressThatIsNotAHostIsRejected(String host) {
         assertThatIOException()
-                .isThrownBy(() -> new StopCommand("true", printed::add).check(List.of(server("zk1"), server(host))))
+                .isThrownBy(() -> new OperatorCommand("stop command", "true", printed::add)
+                        .check(List.of(server("zk1"), server(host))))
                 .withMessageContaining(host);
     }
 
     @Test
     void theCheckFindsASyntaxErrorAndRunsNothing(@TempDir Path directory) throws Exception {
-        new StopCommand("touch '" + directory + "/ran'", printed::add).check(List.of(server("zk1")));
+        new OperatorCommand("stop command", "touch '" + directory + "/ran'", printed::add)
+                .check(List.of(server("zk1")));
         assertThat(directory).isEmptyDirectory();
 
         assertThatIOException()
-                .isThrownBy(() -> new StopCommand("ssh \"$ZOOKEEPER_HOST", printed::add).check(List.of()))
+                .isThrownBy(() ->
+                        new OperatorCommand("stop command", "ssh \"$ZOOKEEPER_HOST", printed::add).check(List.of()))
                 .withMessageContaining("cannot parse the stop command");
     }
 
     @Test
     void closingKillsTheCommandWithItsChildren() throws IOException {
-        AutomaticSwitch.Run run =
-                new StopCommand("sleep 600 & echo $!; wait", printed::add).start(server("zk1"), false);
+        AutomaticSwitch.Run run = new OperatorCommand("stop command", "sleep 600 & echo $!; wait", printed::add)
+                .start(server("zk1"), false);
         await().atMost(LONG).until(() -> !printed.isEmpty());
         ProcessHandle child = ProcessHandle.of(Long.parseLong(printed.get(0).replaceFirst(".* ", "")))
                 .orElseThrow();
