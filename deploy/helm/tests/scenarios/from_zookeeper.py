@@ -24,6 +24,14 @@ def with_image(trial: Trial, text: str) -> str:
     return text.replace("YOUR_REGISTRY/", "").replace(":VERSION", f":{trial.options.tag}")
 
 
+def shell(trial: Trial, script: str) -> list[str]:
+    """Return a command that runs a script in the trial's directory and namespace."""
+    kubectl = f'kubectl() {{ command kubectl -n {trial.namespace.name} "$@"; }}'
+    # The script asks where kubectl is, and must not get the name of the function.
+    located = script.replace("command -v kubectl", "type -P kubectl")
+    return ["bash", "-ec", f"exec 2>&1; cd {shlex.quote(str(trial.directory))}; {kubectl}\n{located}"]
+
+
 def deliver_jars(trial: Trial) -> None:
     """Copy Kafka's jars, which include ZooKeeper's server, into the claim `jars`."""
     listed, jars = CHECKOUT / "deploy/target/kafka.classpath", trial.directory / "jars"
@@ -41,7 +49,7 @@ def deliver_jars(trial: Trial) -> None:
 
 def switched(trial: Trial) -> Path:
     """Return the chart with Grove in place of ZooKeeper. Its templates are the same."""
-    _, _, dependencies, values, _ = blocks("yaml")
+    _, _, dependencies, values, _, _ = blocks("yaml")
     chart = trial.directory / "shop"
     shutil.copytree(SHOP, chart, ignore=shutil.ignore_patterns("zookeeper"))
     shutil.copytree(CHART, chart / "charts/grove")
@@ -67,12 +75,18 @@ def play(trial: Trial) -> None:
     kafka(trial, "kafka.tools.ConsoleProducer", "--topic", "orders", given="before\n")
 
     job = trial.directory / "import.yaml"
-    job.write_text(with_image(trial, blocks("yaml")[-1]))
+    *_, importer, fence = blocks("yaml")
+    job.write_text(with_image(trial, importer))
+    (trial.directory / "fence.yaml").write_text(with_image(trial, fence))
     meant = {"OLD_CHART": [str(SHOP)], "NEW_CHART": [str(switched(trial)), image, *own], "import.yaml": [str(job)]}
-    for line in "".join(blocks("sh")).splitlines():
-        say(line)
-        program, *words = shlex.split(line, comments=True)
-        say(run(program, "-n", trial.namespace.name, *(it for word in words for it in meant.get(word, [word]))))
+    for block in blocks("sh"):
+        if "fence.yaml" in block:
+            say(run(*shell(trial, block)))
+            continue
+        for line in block.splitlines():
+            say(line)
+            program, *words = shlex.split(line, comments=True)
+            say(run(program, "-n", trial.namespace.name, *(it for word in words for it in meant.get(word, [word]))))
 
     require(len(trial.members("shop-grove-0")) == len(trial.pods("shop-grove")) > 1, "the other members did not join")
     require("orders" in trial.grove("ls", "/brokers/topics", pod="shop-grove-2"), "Grove lacks the topic")

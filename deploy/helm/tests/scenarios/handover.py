@@ -1,12 +1,11 @@
 """Three pods of ZooKeeper hand their clients over to Grove during `grove move`, with the commands of the manual."""
 
 import re
-import shlex
 
 from runner.basics import CHECKOUT, Spec, attempt, require, run, say, until
 from runner.trial import CHART, Trial
 from runner.witness import Witness
-from scenarios.from_zookeeper import JAVA, deliver_jars, with_image
+from scenarios.from_zookeeper import JAVA, deliver_jars, shell, with_image
 
 PAGE = CHECKOUT / "docs/operate/move-in-kubernetes.md"
 SERVERS = range(3)
@@ -14,8 +13,10 @@ LABELS = {"app.kubernetes.io/name": "zookeeper", "app.kubernetes.io/component": 
 CONFIG_DIRECTORY = "/opt/bitnami/zookeeper/conf"
 # Writes a configuration whose server lines have client ports. It starts the server once its own name resolves, because
 # a server that cannot bind its name gives up.
-START = """echo "$((${HOSTNAME##*-} + 1))" >/data/myid
-printf '%s\\n' dataDir=/data clientPort=2181 tickTime=4000 initLimit=30 syncLimit=5 admin.enableServer=false >"$0"
+START = """data=/bitnami/zookeeper/data
+mkdir -p $data
+echo "$((${HOSTNAME##*-} + 1))" >$data/myid
+printf '%s\\n' dataDir=$data clientPort=2181 tickTime=4000 initLimit=30 syncLimit=5 admin.enableServer=false >"$0"
 for server in $ZOO_SERVERS; do echo "server.${server##*::}=${server%::*};2181"; done >>"$0"
 until getent hosts "$HOSTNAME.zookeeper-headless"; do sleep 1; done
 exec "$@" org.apache.zookeeper.server.quorum.QuorumPeerMain "$0"
@@ -36,7 +37,7 @@ def zookeeper(image: str) -> list[Spec]:
         "resources": {"requests": {"cpu": "100m"}},
         "securityContext": {"allowPrivilegeEscalation": False, "capabilities": {"drop": ["ALL"]}},
         "volumeMounts": [
-            {"name": "data", "mountPath": "/data"},
+            {"name": "data", "mountPath": "/bitnami/zookeeper"},
             {"name": "config", "mountPath": CONFIG_DIRECTORY},
             {"name": "jars", "mountPath": "/jars"},
         ],
@@ -64,14 +65,6 @@ def zookeeper(image: str) -> list[Spec]:
         {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "zookeeper-headless"}, "spec": headless},
         {"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "zookeeper"}, "spec": servers},
     ]
-
-
-def shell(trial: Trial, script: str) -> list[str]:
-    """Return a command that runs a script in the trial's directory and namespace."""
-    kubectl = f'kubectl() {{ command kubectl -n {trial.namespace.name} "$@"; }}'
-    # The script asks where kubectl is, and must not get the name of the function.
-    located = script.replace("command -v kubectl", "type -P kubectl")
-    return ["bash", "-ec", f"exec 2>&1; cd {shlex.quote(str(trial.directory))}; {kubectl}\n{located}"]
 
 
 def play(trial: Trial) -> None:
