@@ -60,7 +60,8 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Later writes to ZooKeeper are not included. The directory may be a copy; a running server's directory can"
-                    + " change while it is read. The import changes nothing there: 'grove move-fence' retires a server.",
+                    + " change while it is read. Before clients switch to Grove, stop ZooKeeper, and run"
+                    + " 'grove move-fence' for each server.",
             "Exit codes: 1 FROM is unreadable or incomplete, or the backup can't be written, 2 usage."
         })
 public final class ImportCommand extends BaseCommand {

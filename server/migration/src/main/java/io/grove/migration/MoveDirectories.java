@@ -48,8 +48,8 @@ record MoveDirectories(ZooCfg given, List<Path> others, VoterSurvey survey) {
     }
 
     /**
-     * The fences for the directories from which the servers start, by server id. A directory that no configuration names
-     * may be a copy if its server has already stopped, and a fence there would prove nothing.
+     * The fences for the directories from which the servers start, by server id. A directory that no configuration
+     * names may be a copy if its server has already stopped, and a fence there would prove nothing.
      *
      * @param isStandaloneRunning whether a standalone server has to be seen running
      */

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * The operator's shell command that stops or fences one ZooKeeper server. The server is named in the environment and never in the
- * command's text, so the shell does not interpret its address.
+ * The operator's shell command that stops or fences one ZooKeeper server. The server is named in the environment and
+ * never in the command's text, so the shell does not interpret its address.
  */
 final class OperatorCommand implements AutomaticSwitch.Stopper {
     private static final boolean IS_UNIX = File.separatorChar == '/';

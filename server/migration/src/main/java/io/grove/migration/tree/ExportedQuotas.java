@@ -56,8 +56,7 @@ final class ExportedQuotas {
             lines.add("Quotas that ZooKeeper cannot store, and that are left out: " + lost);
         }
         String enclosing = joined(stored.stream()
-                .map(path -> quotas.nearestHolding(path.parent(), (outer, _) -> canStore(outer)))
-                .filter(Objects::nonNull)
+                .flatMap(path -> Stream.ofNullable(quotas.nearestHolding(path.parent(), (outer, _) -> canStore(outer))))
                 .distinct());
         if (!enclosing.isEmpty()) {
             lines.add("Quotas that contain other quotas, of which ZooKeeper applies only the innermost: " + enclosing);

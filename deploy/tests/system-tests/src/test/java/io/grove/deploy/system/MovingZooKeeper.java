@@ -245,7 +245,7 @@ final class MovingZooKeeper implements AutoCloseable {
         Distribution.longDeadline().await("writes", () -> acknowledged.size() > before + 100);
     }
 
-    /** Asserts that the clients kept their sessions on Grove, that no write is missing, and that ZooKeeper is fenced. */
+    /** Asserts that the clients kept their sessions and all their writes, and that ZooKeeper is fenced. */
     void assertMoved() throws Exception {
         for (int server : SERVERS) {
             assertThat(server(server).isAlive()).isFalse();
