@@ -103,7 +103,8 @@ const (
 	// A child of the znode was created or deleted.
 	EventType_EVENT_TYPE_NODE_CHILDREN_CHANGED EventType = 4
 	// Events may be missing, because the member's history does not reach back to the zxid from which the watch should
-	// resume. A persistent watch continues; a one-shot watch has fired. Read the state again.
+	// resume, or because the client of a recursive watch has gained or lost READ on a watched path. A persistent watch
+	// continues; a one-shot watch has fired. Read the state again.
 	EventType_EVENT_TYPE_RESYNC EventType = 5
 	// The znode has reached the front of its lock queue; see `TurnWatch`. Sent only to such watches.
 	EventType_EVENT_TYPE_NODE_TURN EventType = 6

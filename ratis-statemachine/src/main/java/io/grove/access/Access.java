@@ -221,7 +221,7 @@ public final class Access {
         if (isGranted(Permission.READ, path)) {
             return null;
         }
-        Node node = find(path);
+        Node node = table.index().find(path);
         boolean leadsToGrant = node != null
                 && (firstRole(node.grantsBelow(), 1) >= 0 || firstRole(node.grants(), Permission.ALL) >= 0);
         return leadsToGrant && !isHidden(path) ? null : ungranted(Permission.READ, path);
@@ -242,6 +242,27 @@ public final class Access {
                         false,
                         top)
                 : frozen(permission, top, true);
+    }
+
+    /**
+     * The paths below {@code top} at which the caller's READ permission can differ from that of the parent: those with
+     * a mode, and those at which the caller has a grant. {@link AccessTable#pathsBelow} estimates the cost.
+     */
+    public List<ZnodePath> readBoundariesBelow(ZnodePath top) {
+        List<ZnodePath> boundaries = new ArrayList<>();
+        Node start = table.index().find(top);
+        Deque<Node> open = new ArrayDeque<>(start == null ? List.of() : List.of(start));
+        while (!open.isEmpty()) {
+            for (Node child : open.removeLast().children()) {
+                if (child.mode() != PathMode.OPEN || firstRole(child.grants(), Permission.READ.bit()) >= 0) {
+                    boundaries.add(child.path());
+                }
+                if (child.hasModeBelow() || firstRole(child.grantsBelow(), 1) >= 0) {
+                    open.add(child);
+                }
+            }
+        }
+        return boundaries;
     }
 
     /** Whether an ACL lets the caller read a znode together with that ACL, as a backup or the history shows them. */
@@ -408,7 +429,7 @@ public final class Access {
      * of these permission bits.
      */
     private boolean hasClosedBelow(ZnodePath top, int bits) {
-        Node start = find(top);
+        Node start = table.index().find(top);
         Deque<Node> open = new ArrayDeque<>(start == null ? List.of() : List.of(start));
         while (!open.isEmpty()) {
             for (Node child : open.removeLast().children()) {
@@ -422,14 +443,6 @@ public final class Access {
             }
         }
         return false;
-    }
-
-    private @Nullable Node find(ZnodePath path) {
-        Node node = table.index().root();
-        while (node != null && !node.isAt(path.value())) {
-            node = node.towards(path.value());
-        }
-        return node;
     }
 
     private boolean isClosed(Node node) {

@@ -83,6 +83,7 @@ final class AccessIndex {
         private @Nullable Numbers grantsBelow;
         private PathMode mode = PathMode.OPEN;
         private boolean hasModeBelow;
+        private int pathsBelow;
         private @Nullable Tenant tenant;
 
         private Node(String text, int length) {
@@ -111,6 +112,11 @@ final class AccessIndex {
         /** Whether some path below this one has the mode REPORT or CLOSED. */
         boolean hasModeBelow() {
             return hasModeBelow;
+        }
+
+        /** How often the policy names a path below this one. */
+        int pathsBelow() {
+            return pathsBelow;
         }
 
         Iterable<Node> children() {
@@ -246,6 +252,7 @@ final class AccessIndex {
 
     private Node next(Node node, String path) {
         entries++;
+        node.pathsBelow++;
         Name name = node.nextName(path);
         node.children = node.children == null ? new LinkedHashMap<>(2) : node.children;
         return node.children.computeIfAbsent(name, first -> new Node(path, name.end()));
@@ -258,6 +265,15 @@ final class AccessIndex {
 
     Node root() {
         return root;
+    }
+
+    /** The node of a path; null if the policy names neither that path nor one below it. */
+    @Nullable Node find(ZnodePath path) {
+        Node node = root;
+        while (node != null && !node.isAt(path.value())) {
+            node = node.towards(path.value());
+        }
+        return node;
     }
 
     String name(int role) {

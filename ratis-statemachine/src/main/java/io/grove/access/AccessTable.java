@@ -206,6 +206,12 @@ public final class AccessTable {
         return index.entries();
     }
 
+    /** The number of modes, grants and tenant roots below a path. */
+    public int pathsBelow(ZnodePath top) {
+        AccessIndex.Node node = index.find(top);
+        return node == null ? 0 : node.pathsBelow();
+    }
+
     /** The number of distinct role members with the scheme {@code ip}. */
     public int networks() {
         return index.networks().size();

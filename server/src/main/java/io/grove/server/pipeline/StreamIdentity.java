@@ -10,6 +10,7 @@ import io.grove.server.state.LocalState;
 import io.grove.server.time.ScheduledTask;
 import io.grove.tree.Caller;
 import io.grove.tree.Identity;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -76,6 +77,10 @@ final class StreamIdentity {
         }
         Caller before = connection.caller();
         Caller after = (isToken ? withoutToken(before) : before).with(proof.proven());
+        if (rejection == null && !effectiveIdentities(before).equals(effectiveIdentities(after))) {
+            // RESYNC comes first, because the stream may end now, and the next one does not know these identities.
+            state.callerChanged(connection);
+        }
         rejection = rejection == null ? rejectionOf(before, after) : rejection;
         if (rejection != null) {
             end.accept(rejection);
@@ -84,6 +89,10 @@ final class StreamIdentity {
         connection.authenticated(after);
         expireWith(proof);
         connection.reply(xid, new Reply.Authenticated(after.identities()));
+    }
+
+    private Set<Identity> effectiveIdentities(Caller caller) {
+        return Set.copyOf(state.current().access().withoutUnnamedGroups(caller).identities());
     }
 
     /**

@@ -129,6 +129,7 @@ public final class LocalState implements AppliedListener {
             forget(next);
         } else {
             roots.record(applied);
+            reportPolicyChange(next);
         }
         history.follow(next.access(), current.zxid());
         lastReceivers = 0;
@@ -145,6 +146,22 @@ public final class LocalState implements AppliedListener {
             observer.applied(applied);
         }
         runWaits(next);
+    }
+
+    /** RESYNC precedes the command's events, so that a client that has received those cannot resume past it. */
+    private void reportPolicyChange(MachineState next) {
+        if (next.access().version() != current.access().version()) {
+            EventBatch.deliver(next.zxid(), matcher.resyncAffected(current, next));
+        }
+    }
+
+    /** Sends RESYNC to the recursive watches of a sink whose caller has other identities now. Needs the lock. */
+    public void callerChanged(WatchSink sink) {
+        assert lock.isHeldByCurrentThread();
+        List<WatchEvent> events = matcher.resyncRecursive(current.zxid(), sink, _ -> true);
+        if (!events.isEmpty()) {
+            EventBatch.deliver(current.zxid(), Map.of(sink, events));
+        }
     }
 
     private List<Change> aclChange(Applied applied) {

@@ -42,6 +42,7 @@ public final class ChangeHistory {
     private final Limits limits;
     private final LongFunction<@Nullable KeptState> states;
     private final LastChanges lastChanges = new LastChanges();
+    private final RecentPolicies policies = new RecentPolicies();
 
     /** Each tenant's recent changes, by the tenant's root path. */
     private final NavigableMap<String, RecentChanges> ofTenants = new TreeMap<>();
@@ -78,6 +79,7 @@ public final class ChangeHistory {
         if (next.version() == policy.version()) {
             return;
         }
+        policies.replaced(policy, next);
         policy = next;
         Set<String> roots = new HashSet<>();
         next.tenants().forEach((name, tenant) -> roots.add(tenant.root().value()));
@@ -161,6 +163,7 @@ public final class ChangeHistory {
 
     /** The state was replaced by the state at this zxid; earlier changes are unknown. */
     public void reset(long zxid) {
+        policies.clear();
         Stream.concat(Stream.of(rest), ofTenants.values().stream()).forEach(part -> {
             dropAll(part);
             part.missUpTo(zxid);
@@ -217,7 +220,30 @@ public final class ChangeHistory {
     /** The cost of resuming a watch from a zxid: 0 if it is known to have missed nothing, or gets RESYNC. */
     long changesAfter(long zxid, Watch watch) {
         List<RecentChanges> parts = partsFor(watch, zxid);
-        return lastChanges.hasAfter(zxid, watch) && reachBack(parts, zxid) ? countAfter(parts, zxid, false) : 0;
+        if (!lastChanges.hasAfter(zxid, watch) || !reachBack(parts, zxid)) {
+            return 0;
+        }
+        PolicyChange change = missesPolicyChange(watch, zxid) ? policyChangeAfter(zxid) : null;
+        return countAfter(parts, zxid, false) + (change == null ? 0 : change.cost(watch));
+    }
+
+    /** Other watches cover one path, so either they are denied, or they get all their missed events. */
+    private boolean missesPolicyChange(Watch watch, long zxid) {
+        return watch.mode() == WatchMode.PERSISTENT_RECURSIVE && zxid < policy.version();
+    }
+
+    /** The change from the policy at an earlier zxid to the current one; null if that policy is no longer kept. */
+    private @Nullable PolicyChange policyChangeAfter(long zxid) {
+        AccessTable earlier = policies.at(zxid);
+        return earlier == null ? null : new PolicyChange(earlier, policy);
+    }
+
+    private boolean mayHaveOtherPermissions(Access access, Watch watch, long zxid) {
+        if (!missesPolicyChange(watch, zxid)) {
+            return false;
+        }
+        PolicyChange change = policyChangeAfter(zxid);
+        return change == null || change.affects(access, watch);
     }
 
     /**
@@ -255,7 +281,7 @@ public final class ChangeHistory {
 
     /**
      * The events that a watch has missed, in order; for a one-shot watch only the first. One RESYNC if they are unknown
-     * or too many. A sink that resumes in pages gets the events of as many writes as fit together with their data.
+     * or too many, or if the watch has missed a {@link PolicyChange}. A sink that resumes in pages gets the events of as many writes as fit together with their data.
      *
      * @param sink the stream that receives the watch's events
      * @param watch the watch, which is not in the table yet
@@ -266,7 +292,7 @@ public final class ChangeHistory {
      */
     public Replay replay(WatchSink sink, Watch watch, long fromZxid, long zxid, Access access, int eventsMax) {
         List<RecentChanges> parts = partsFor(watch, fromZxid);
-        if (!reachBack(parts, fromZxid)) {
+        if (!reachBack(parts, fromZxid) || mayHaveOtherPermissions(access, watch, fromZxid)) {
             return resync(zxid, watch);
         }
         if (!lastChanges.hasAfter(fromZxid, watch)) {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Finds the watches that match a command's changes; {@link WatchMode} says which events each watch waits for. Per
@@ -80,6 +81,34 @@ public final class WatchMatcher {
         List<Watch> watches = table.of(sink);
         table.removeOneShots(sink, watches);
         return watches.stream().map(watch -> WatchEvent.resync(zxid, watch)).toList();
+    }
+
+    /** RESYNC for the watches that a command's {@link PolicyChange} affects, by sink. */
+    public Map<WatchSink, List<WatchEvent>> resyncAffected(MachineState before, MachineState after) {
+        PolicyChange change = new PolicyChange(before.access(), after.access());
+        Map<WatchSink, List<WatchEvent>> events = new LinkedHashMap<>();
+        for (WatchSink sink : table.sinks()) {
+            List<WatchEvent> ofSink =
+                    resyncRecursive(after.zxid(), sink, watch -> change.affects(after.accessOf(sink.caller()), watch));
+            if (!ofSink.isEmpty()) {
+                events.put(sink, ofSink);
+            }
+        }
+        return events;
+    }
+
+    /**
+     * RESYNC for those recursive watches of a sink that match a condition. A sink without ids gets none: it would be
+     * disconnected, whereas ZooKeeper does not report a change of permissions at all.
+     */
+    public List<WatchEvent> resyncRecursive(long zxid, WatchSink sink, Predicate<Watch> condition) {
+        if (!table.hasRecursive() || !sink.numbersWatches()) {
+            return List.of();
+        }
+        return table.of(sink).stream()
+                .filter(watch -> watch.mode() == WatchMode.PERSISTENT_RECURSIVE && condition.test(watch))
+                .map(watch -> WatchEvent.resync(zxid, watch))
+                .toList();
     }
 
     /** The watches that match this event, by sink; one-shot watches are removed. */
