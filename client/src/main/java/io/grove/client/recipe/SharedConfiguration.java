@@ -131,6 +131,11 @@ public final class SharedConfiguration<T> implements AutoCloseable {
         return value;
     }
 
+    /** False while changes to the settings may be missing; see {@link TreeCache#isCurrent()}. */
+    public boolean isCurrent() {
+        return settings.isCurrent();
+    }
+
     /** Ends the updates; the last value stays. */
     @Override
     public void close() {

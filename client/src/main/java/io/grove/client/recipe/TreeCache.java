@@ -145,6 +145,14 @@ public final class TreeCache<T> implements AutoCloseable {
         return tree.values();
     }
 
+    /**
+     * False while the values may be stale: before the first read, without a connection, while the cache rereads the
+     * subtree or the ensemble rejects its requests, for example after the loss of a grant, and after it is closed.
+     */
+    public synchronized boolean isCurrent() {
+        return updater != null && updater.isCurrent();
+    }
+
     /** Returns whether {@link #loaded()} reports this failure. */
     private boolean failLoading(GroveException why) {
         firstRead.failed(why);

@@ -10,6 +10,7 @@ import io.grove.client.ReadResult;
 import io.grove.client.Scan;
 import io.grove.client.ScanOptions;
 import io.grove.client.ScannedZnode;
+import io.grove.client.SessionState;
 import io.grove.client.WatchEvent;
 import io.grove.client.WatchListener;
 import io.grove.client.WatchMode;
@@ -51,6 +52,7 @@ final class TreeCacheUpdater<T> implements WatchListener {
     private boolean mustScan;
     private boolean isBusy = true;
     private volatile boolean isOver;
+    private volatile boolean isFollowing;
 
     /** Receives the progress. */
     interface Owner<T> {
@@ -99,12 +101,18 @@ final class TreeCacheUpdater<T> implements WatchListener {
         var _ = client.removeWatches(path, this);
     }
 
+    /** Whether the values are complete, and each change will reach them. Takes no lock, like {@link #end}. */
+    boolean isCurrent() {
+        return isFollowing && !isOver && client.state() == SessionState.CONNECTED;
+    }
+
     @Override
     public synchronized void changed(WatchEvent event) {
         if (isOver) {
             return;
         }
         if (event.type() == WatchEvent.Type.RESYNC || events.size() == EVENTS_MAX) {
+            isFollowing = false;
             events.clear();
             mustScan = true;
         } else {
@@ -121,6 +129,7 @@ final class TreeCacheUpdater<T> implements WatchListener {
      */
     @Override
     public synchronized void ended(GroveException why) {
+        isFollowing = false;
         if (why.reason() == Reason.NO_AUTH && !isOver) {
             events.clear();
             mustWatch = true;
@@ -223,6 +232,7 @@ final class TreeCacheUpdater<T> implements WatchListener {
             List<Change<T>> changes = tree.change(() -> apply(due));
             scanned = null;
             due.forEach(event -> events.remove());
+            isFollowing = true;
             owner.reached(changes);
         }
         proceed();
@@ -252,6 +262,7 @@ final class TreeCacheUpdater<T> implements WatchListener {
 
     /** Retries later, unless the session has ended; the next session's updater then continues. */
     private void failed(Throwable failure, Runnable again) {
+        isFollowing = false;
         if (isOver || Failures.is(failure, Reason.SESSION_EXPIRED)) {
             isOver = true;
             return;

@@ -500,6 +500,7 @@ class TokensOfMembersTest {
             lasting.client().blocking().addWatch("/follows", WatchMode.PERSISTENT, listener);
             change(AccessEdit.newBuilder().setUnbind(ann));
             listener.end.get(60, SECONDS);
+            until(() -> !cache.isCurrent());
             create("/follows/group/a");
             root.blocking().delete("/follows/own");
 
@@ -507,10 +508,30 @@ class TokensOfMembersTest {
 
             until(() ->
                     cache.get("/follows/group/a").isPresent() && List.of("a").equals(members.get()));
+            until(cache::isCurrent);
             until(() -> root.blocking().exists("/follows/own"));
             create("/follows/group/b");
             until(() ->
                     cache.get("/follows/group/b").isPresent() && members.get().size() == 2);
+        }
+    }
+
+    @Test
+    void aCacheFollowsTheGrantsAndIdentitiesOfItsClient() throws Exception {
+        Binding ann = closeToOthers("cached");
+        change(AccessEdit.newBuilder().setUnbind(ann));
+        try (LastingClient lasting = new LastingClient(this::connect);
+                TreeCache<Integer> cache = new TreeCache<>(lasting, "/", data -> 1)) {
+            assertThat(cache.get("/cached")).isEmpty();
+
+            change(AccessEdit.newBuilder().setBind(ann));
+            until(() -> cache.get("/cached").isPresent());
+
+            change(AccessEdit.newBuilder().setUnbind(ann));
+            until(() -> cache.get("/cached").isEmpty());
+
+            lasting.client().authenticate(Credential.digest("super", "test")).get();
+            until(() -> cache.get("/cached").isPresent());
         }
     }
 }
