@@ -44,7 +44,7 @@ public final class ZooKeeperSettings {
 
     public static final Setting<Boolean> WATCH_REPLAY = ROWS.add(ValueForms.yesOrNo(
             "zookeeper.watch.replay",
-            "true",
+            "false",
             "After a reconnect, sends persistent and recursive watches an event for each znode that"
                     + " [has changed](../develop/watches.md#zookeeper-clients)."
                     + " `false`: sends none, as in ZooKeeper."));

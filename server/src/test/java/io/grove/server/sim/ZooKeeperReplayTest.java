@@ -43,7 +43,8 @@ class ZooKeeperReplayTest {
     private static final String HISTORY_SOURCE = "history";
     private static final String TREE_SOURCE = "tree";
 
-    private final TestConfig config = new TestConfig().with(Settings.HISTORY_CHANGES_MAX, HISTORY);
+    private TestConfig config =
+            new TestConfig().with(Settings.HISTORY_CHANGES_MAX, HISTORY).with(ZooKeeperSettings.WATCH_REPLAY, true);
     private final List<Long> responseZxids = new ArrayList<>();
     private Executor reads;
     private SimMember member;
@@ -233,8 +234,8 @@ class ZooKeeperReplayTest {
     }
 
     @Test
-    void withoutTheReplayOnlyOneShotWatchesFire() {
-        config.with(ZooKeeperSettings.WATCH_REPLAY, false);
+    void byDefaultOnlyOneShotWatchesFire() {
+        config = new TestConfig();
         start(HISTORY_SOURCE, "/a", "/a/set", "/a/gone");
         write("set /a/set", "delete /a/gone");
 

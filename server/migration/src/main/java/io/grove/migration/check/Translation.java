@@ -39,7 +39,6 @@ public final class Translation {
         zoo.take("4lw.commands.whitelist").ifPresent(this::words);
         advice.set(ZooKeeperSettings.QUOTA_ENFORCED, zoo.takeSwitch("enforceQuota"), "enforceQuota");
         advice.set(ZooKeeperSettings.READ_ONLY, zoo.takeSwitch("readonlymode.enabled"), "readonlymode.enabled");
-        advice.set(ZooKeeperSettings.WATCH_REPLAY, false, "ZooKeeper replays no events to persistent watches");
         if (zoo.take("forceSync").filter("no"::equals).isPresent()) {
             advice.step("forceSync: members fsync each write, so check that their disks give the write latency that"
                     + " your clients need");

@@ -52,6 +52,7 @@ final class LargeResponsesTest {
                 directory,
                 1,
                 "--watch.history.changes.max=" + HISTORY,
+                "--zookeeper.watch.replay=true",
                 "--outbox.bytes.max=4MiB",
                 "--outboxes.bytes.max=24MiB");
     }

@@ -38,7 +38,7 @@ final class OfficialClientOnGroveTest implements OfficialClientTck {
 
     @BeforeAll
     void start(@TempDir Path directory) throws Exception {
-        ensemble = TestEnsemble.start(directory, 3);
+        ensemble = TestEnsemble.start(directory, 3, "--zookeeper.watch.replay=true");
     }
 
     @AfterAll
