@@ -1,7 +1,6 @@
 package io.grove.server;
 
 import io.grove.command.FeatureLevel;
-import io.grove.file.Fsync;
 import io.grove.ratis.RatisNode;
 import io.grove.ratis.directory.StartRejectedException;
 import io.grove.replication.MemberId;
@@ -188,6 +187,7 @@ public final class GroveServer implements AutoCloseable {
     void start(EarlyPorts held) throws ServerStartException {
         earlyPorts = held;
         try (held) {
+            PlatformCheck.OF_THIS_SYSTEM.require(config);
             startCore();
             listen();
         } catch (StartRejectedException | TlsFilesException e) {
@@ -209,10 +209,6 @@ public final class GroveServer implements AutoCloseable {
                 config.get(ZooKeeperSettings.PORT),
                 config.get(ZooKeeperSettings.SECURE_PORT));
         reportOpenPorts();
-        if (!Fsync.syncsDirectories()) {
-            LOG.warn("event=unsupported_platform: Windows is for development and not for production, because Grove"
-                    + " cannot sync a directory there, so a power failure can lose acknowledged writes");
-        }
     }
 
     /** Reloads the TLS files soon, and updates the metrics that report rejected files. */

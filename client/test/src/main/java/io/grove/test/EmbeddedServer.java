@@ -66,6 +66,7 @@ final class EmbeddedServer {
                 "--bootstrap=true",
                 "--listen.host=127.0.0.1",
                 "--admin.port=0",
+                "--development=true",
                 "--super.digest=" + Clients.SUPERUSER_DIGEST,
                 "--session.timeout.min=500ms",
                 "--tick=50ms",

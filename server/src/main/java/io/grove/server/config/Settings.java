@@ -89,6 +89,11 @@ public final class Settings {
             "kubernetes.account.folder",
             "Directory with `token`, `ca.crt` and `namespace` for `kubernetes.api`. Empty: the pod's service"
                     + " account."));
+    public static final Setting<Boolean> DEVELOPMENT = ROWS.add(yesOrNo(
+            "development",
+            "false",
+            "Declares that this member's data is disposable, which lets it start"
+                    + " [on Windows](../start/install.md#windows). It has no effect on other systems."));
     public static final Setting<LogFormat> LOG_FORMAT = ROWS.add(
             choice("log.format", LogFormat.TEXT, "Format of [the log](#the-log): text, or one JSON object per line."));
 

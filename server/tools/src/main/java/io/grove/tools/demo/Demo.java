@@ -63,7 +63,8 @@ final class Demo implements AutoCloseable {
         this.summary = summary;
         this.directory = directory;
         this.deadline = deadline;
-        this.ensemble = LocalEnsemble.at(EnsembleLayout.atFreePorts(directory, 3), launcher, List.of());
+        this.ensemble =
+                LocalEnsemble.at(EnsembleLayout.atFreePorts(directory, 3), launcher, List.of("--development=true"));
         this.contenders = new Contenders(narrator, launcher, directory.resolve("workers"), ensemble.layout());
     }
 

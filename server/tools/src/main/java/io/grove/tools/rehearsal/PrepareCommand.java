@@ -72,6 +72,7 @@ public final class PrepareCommand implements Callable<Integer> {
             throws ConfigException, ServerStartException {
         List<String> flags = new ArrayList<>(layout.flags(id));
         flags.add("--bootstrap=true");
+        flags.add("--development=true");
         flags.add("--snapshot.entries=" + SNAPSHOT_ENTRIES);
         GroveServer server = new GroveServer(ConfigLoader.load(flags, Map.of()).config(), end -> {});
         servers.add(server);

@@ -126,6 +126,7 @@ public final class UpCommand implements Callable<Integer> {
                         "--set " + key + ": each member has its own value (set by --base-port, --data and --members)");
             }
         }
+        settings.putIfAbsent("development", "true");
         List<String> flags = settings.entrySet().stream()
                 .map(setting -> "--" + setting.getKey() + "=" + setting.getValue())
                 .toList();

@@ -71,8 +71,7 @@ class WorkstationIT {
 
         assertThat(succeeds("get", "/app").strip()).isEqualTo("a value & more");
         assertThat(grove("get", "/missing").exitCode()).isOne();
-        assertThat(Files.readString(directory.resolve("data/m1/m1.log")).contains("not for production"))
-                .isEqualTo(Platform.isWindows());
+        assertThat(directory.resolve("data/m1/m1.log")).content().contains("development=true");
     }
 
     @Test
