@@ -143,7 +143,7 @@ func (c *Cache) change(apply func()) {
 //
 // After a change it sends an Exists request. A response follows all events up to its zxid, so it shows up to which zxid
 // all changes have arrived. When changes or their data are missing, it reads the subtree again. It also does that in
-// each new session, whose ensemble may have been wiped or restored undetectably.
+// each new session, because a rollback of all members is undetectable.
 type cacheFeed struct {
 	client      *Client
 	cache       *Cache

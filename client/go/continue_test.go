@@ -330,20 +330,25 @@ func TestCloseBetweenTwoSessions(t *testing.T) {
 }
 
 func TestWatchesResyncInAnEnsembleWithAnotherHistory(t *testing.T) {
-	ctx := begin(t)
-	member := &forgetful{watches: make(chan *grovev1.AddWatchRequest, 10)}
-	member.timeout, member.limit = sessionTimeout, testLimit
-	member.startAs(t, member)
-	line := lineTo(t, member.address)
-	watch := must(openWith(ctx, t, grove.Config{Servers: line.address, Continue: true}).Watch(ctx, "/app"))(t)
-	<-member.watches
-	line.cut()
-	line.mend()
-	equal(t, <-watch.Changes(), grove.Change{Type: grove.Resync, Path: "/app", Zxid: restoredZxid})
-	equal(t, (<-member.watches).GetFromZxid(), restoredZxid)
+	for name, member := range map[string]*forgetful{"earlier zxid": {}, "other ID": {lead: 1000, hasIDs: true}} {
+		t.Run(name, func(t *testing.T) {
+			ctx := begin(t)
+			member.watches = make(chan *grovev1.AddWatchRequest, 10)
+			member.timeout, member.limit = sessionTimeout, testLimit
+			member.startAs(t, member)
+			line := lineTo(t, member.address)
+			watch := must(openWith(ctx, t, grove.Config{Servers: line.address, Continue: true}).Watch(ctx, "/app"))(t)
+			<-member.watches
+			line.cut()
+			line.mend()
+			zxid := restoredZxid + member.lead
+			equal(t, <-watch.Changes(), grove.Change{Type: grove.Resync, Path: "/app", Zxid: zxid})
+			equal(t, (<-member.watches).GetFromZxid(), zxid)
+		})
+	}
 }
 
-// The new ensemble has the same name and a later zxid, so the client cannot detect that the history differs.
+// The new ensemble has the same name, no ID and a later zxid, so the client cannot detect that the history differs.
 func TestCachesAndObserversReloadInANewSession(t *testing.T) {
 	ctx := begin(t)
 	client, line := openContinuing(ctx, t, "")

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"net"
+	"strconv"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -194,6 +195,7 @@ type forgetful struct {
 	fakeMember
 	watches    chan *grovev1.AddWatchRequest
 	lead       int64 // How far the zxid of sessions after the first is ahead of restoredZxid.
+	hasIDs     bool  // Reports an ensemble ID, which is another one after the first session.
 	openings   atomic.Int32
 	isRestored atomic.Bool
 	isFull     atomic.Bool // Rejects new sessions.
@@ -216,6 +218,9 @@ func (f *forgetful) Connect(stream grovev1.SessionService_ConnectServer) error {
 		for _, response := range f.responses(frame) {
 			if opened := response.GetOpened(); opened != nil && f.isRestored.Load() {
 				opened.Header.Zxid = restoredZxid + f.lead
+			}
+			if opened := response.GetOpened(); opened != nil && f.hasIDs {
+				opened.Header.Ensemble = strconv.FormatBool(f.isRestored.Load())
 			}
 			if err := stream.Send(response); err != nil {
 				return err

@@ -72,9 +72,10 @@ func (s *session) renew(why *Error) {
 }
 
 // isOtherTimeline reports whether a member's state cannot follow from what the client has seen: its ensemble has
-// another name, or its zxid is lower.
+// another name or ID, or its zxid is lower. An empty ID is unknown.
 func (s *session) isOtherTimeline(current *grovev1.ResponseHeader) bool {
-	return current.GetCluster() != s.cluster || current.GetZxid() < s.lastZxid
+	isOtherID := s.ensembleID != "" && current.GetEnsemble() != "" && current.GetEnsemble() != s.ensembleID
+	return isOtherID || current.GetCluster() != s.cluster || current.GetZxid() < s.lastZxid
 }
 
 // begin notes that a member has opened a session. After an expiry the ensemble may be on another timeline, for example
@@ -84,5 +85,6 @@ func (s *session) begin(response *grovev1.Opened) {
 		s.lastZxid = response.Header.GetZxid()
 		s.watches.restartAt(s.lastZxid)
 	}
+	s.ensembleID = response.Header.GetEnsemble()
 	s.credential, s.cluster = response.Session, response.Header.GetCluster()
 }

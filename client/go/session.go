@@ -40,6 +40,7 @@ type session struct {
 	states      states
 	heartbeats  heartbeats // The heartbeats of the current or last stream.
 	cluster     string
+	ensembleID  string
 	lastZxid    int64
 	isConnected bool // The current stream accepts requests.
 	isClosing   bool

@@ -71,7 +71,7 @@ func (s *session) serve(ctx context.Context, member *address) (problem *Error) {
 		return failure(ErrTimeout, "member %s belongs to the ensemble %q", member.name, opened.Header.GetCluster())
 	}
 	if member.isLearned && s.credential == nil && s.isOtherTimeline(opened.Header) { // No lock: no other writer exists.
-		return failure(ErrTimeout, "member %s is behind the client, and may belong to another ensemble", member.name)
+		return failure(ErrTimeout, "member %s is behind the client or has another ensemble ID", member.name)
 	}
 	if opened.GetConfirmationLimit().AsDuration() <= 0 { // Such a member would extend the lease without the leader.
 		return tooOld(member.name)

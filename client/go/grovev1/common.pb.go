@@ -422,7 +422,10 @@ type ResponseHeader struct {
 	WriteZxid *int64 `protobuf:"varint,5,opt,name=write_zxid,json=writeZxid,proto3,oneof" json:"write_zxid,omitempty"`
 	// In the response to a STALE read: an upper bound on the age of this member's state. It is at least the time since a
 	// leader with a majority last confirmed the member, which an idle member requests about once a second.
-	Staleness     *durationpb.Duration `protobuf:"bytes,6,opt,name=staleness,proto3" json:"staleness,omitempty"`
+	Staleness *durationpb.Duration `protobuf:"bytes,6,opt,name=staleness,proto3" json:"staleness,omitempty"`
+	// Id of the responding ensemble, which changes when an ensemble is created anew or restored. Zxids of different
+	// ensembles are unrelated, so a watch cannot resume from one at the other. Empty if the member does not report it.
+	Ensemble      string `protobuf:"bytes,7,opt,name=ensemble,proto3" json:"ensemble,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -497,6 +500,13 @@ func (x *ResponseHeader) GetStaleness() *durationpb.Duration {
 		return x.Staleness
 	}
 	return nil
+}
+
+func (x *ResponseHeader) GetEnsemble() string {
+	if x != nil {
+		return x.Ensemble
+	}
+	return ""
 }
 
 // Identifies and authenticates a session.
@@ -1082,7 +1092,7 @@ var File_grove_v1_common_proto protoreflect.FileDescriptor
 
 const file_grove_v1_common_proto_rawDesc = "" +
 	"\n" +
-	"\x15grove/v1/common.proto\x12\bgrove.v1\x1a\x1egoogle/protobuf/duration.proto\"\xd6\x01\n" +
+	"\x15grove/v1/common.proto\x12\bgrove.v1\x1a\x1egoogle/protobuf/duration.proto\"\xf2\x01\n" +
 	"\x0eResponseHeader\x12\x18\n" +
 	"\acluster\x18\x01 \x01(\tR\acluster\x12\x16\n" +
 	"\x06member\x18\x02 \x01(\tR\x06member\x12\x12\n" +
@@ -1090,7 +1100,8 @@ const file_grove_v1_common_proto_rawDesc = "" +
 	"\x04zxid\x18\x04 \x01(\x03R\x04zxid\x12\"\n" +
 	"\n" +
 	"write_zxid\x18\x05 \x01(\x03H\x00R\twriteZxid\x88\x01\x01\x127\n" +
-	"\tstaleness\x18\x06 \x01(\v2\x19.google.protobuf.DurationR\tstalenessB\r\n" +
+	"\tstaleness\x18\x06 \x01(\v2\x19.google.protobuf.DurationR\tstaleness\x12\x1a\n" +
+	"\bensemble\x18\a \x01(\tR\bensembleB\r\n" +
 	"\v_write_zxid\"J\n" +
 	"\x11SessionCredential\x12\x1d\n" +
 	"\n" +

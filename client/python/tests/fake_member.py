@@ -21,6 +21,7 @@ class FakeMember:
     def __init__(self) -> None:
         self.address = ""
         self.cluster = "grove"
+        self.ensemble_id = ""
         self.members: list[str] = []
         self.advice: common_pb2.ZoneAdvice | None = None
         """For clients of the zone east."""
@@ -85,7 +86,7 @@ class FakeMember:
         return session_pb2.Opened(
             session={"session_id": 1},
             timeout=self._timeout,
-            header={"cluster": self.cluster},
+            header={"cluster": self.cluster, "ensemble": self.ensemble_id},
             writes_in_flight_max=10,
             confirmation_limit=duration(self.confirmation_limit) if self.confirmation_limit else None,
             members=self.members,

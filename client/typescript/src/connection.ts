@@ -48,6 +48,8 @@ export class Connection {
   readonly #outage: Outage;
   readonly #members: Members;
   #cluster: string | undefined;
+  /** Empty if unknown. */
+  #ensembleId = "";
   #lastZxid = 0n;
   #stream: Stream | undefined;
   /** Present while a member serves the session. */
@@ -336,7 +338,9 @@ export class Connection {
     const cluster = response.header?.cluster;
     const { session } = this;
     const zxid = response.header?.zxid ?? 0n;
-    const isOtherTimeline = cluster !== this.#cluster || (!session.credential && zxid < this.#lastZxid);
+    const ensembleId = response.header?.ensemble ?? "";
+    const isOtherId = ensembleId !== "" && this.#ensembleId !== "" && ensembleId !== this.#ensembleId;
+    const isOtherTimeline = isOtherId || cluster !== this.#cluster || (!session.credential && zxid < this.#lastZxid);
     if (isOtherTimeline && !isConfigured) {
       throw new GroveError(`member ${text} belongs to another ensemble: ${String(cluster)} at zxid ${String(zxid)}`);
     }
@@ -349,6 +353,7 @@ export class Connection {
       this.watches.restart(zxid);
     }
     this.#cluster = cluster;
+    this.#ensembleId = ensembleId;
     session.opened(response);
     this.#members.served();
     this.#members.learn(response.members);

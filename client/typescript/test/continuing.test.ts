@@ -183,6 +183,16 @@ void test("a watch gets a resync from a recreated ensemble", LIMIT, async () => 
   assert.equal(((await registered)[0] as { fromZxid: bigint }).fromZxid, 5n);
 });
 
+void test("a watch gets a resync from another ensemble that has passed its zxid", LIMIT, async () => {
+  await using member = await PlayedMember.start({ zxid: 5n, ensemble: "first" });
+  await using one = await Client.connect(member.address, CONTINUES);
+  await using changes = one.watch("/a");
+  await one.sync();
+  Object.assign(member, { zxid: 100n, ensemble: "second", rejection: "SESSION_EXPIRED" });
+  member.hangUp();
+  assert.equal((await changes.next()).value?.type, "resync");
+});
+
 void test("a client can be closed between two sessions", LIMIT, async () => {
   await using line = await Line.to(servers()[0] ?? "");
   const one = await line.client(CONTINUES);

@@ -22,6 +22,7 @@ export class PlayedMember extends EventEmitter implements AsyncDisposable {
   /** The announced time limit for a leader to confirm a heartbeat; 0 simulates a member that is too old. */
   confirmationLimitMs = 30_000;
   cluster = "own";
+  ensemble = "";
   members: string[] = [];
   /** The zone information that this member sends to clients in the zone `east`. */
   advice: ZoneAdvice | undefined;
@@ -116,8 +117,9 @@ export class PlayedMember extends EventEmitter implements AsyncDisposable {
       stream.respond();
       this.#zone = frame.value.zone;
       const [timeout, confirmationLimit] = [this.timeoutMs, this.confirmationLimitMs].map(durationOf);
-      const { cluster, members, zxid } = this;
-      const value = { session: { sessionId: 1n }, header: { cluster, zxid }, timeout, confirmationLimit, members };
+      const { cluster, ensemble, members, zxid } = this;
+      const header = { cluster, ensemble, zxid };
+      const value = { session: { sessionId: 1n }, header, timeout, confirmationLimit, members };
       this.send({ $case: "opened", value: { ...value, writesInFlightMax: 100, zoneAdvice: this.#advice() } });
     } else if (frame?.$case === "heartbeat" && this.acksHeartbeats) {
       this.send({ $case: "heartbeatAck", value: { members: this.members, zoneAdvice: this.#advice() } });

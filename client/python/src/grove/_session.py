@@ -73,6 +73,7 @@ class Session:
         self._open = session_pb2.Open(client_name=settings.name, timeout=duration(settings.timeout), zone=settings.zone)
         self._credential: common_pb2.SessionCredential | None = None
         self._cluster: str = former._cluster if former else ""
+        self._ensemble_id: str = former._ensemble_id if former else ""
         self.lease = Lease(settings.timeout)
         self._successor: Stream | None = None  # The connection to which the session moves after a GOAWAY.
         self._goaway_pause = 0.0
@@ -330,11 +331,13 @@ class Session:
         return Heartbeats(sent, self.lease.timeout / 3, confirmation_limit)
 
     def _is_other_timeline(self, header: common_pb2.ResponseHeader) -> bool:
-        """Whether the ensemble has another name, or a lower zxid than the client has seen.
+        """Whether the ensemble has another name or ID, or a lower zxid than the client has seen.
 
-        The client accepts such an ensemble only at a configured address.
+        The client accepts such an ensemble only at a configured address. An empty ID is unknown.
         """
-        return self._cluster not in ("", header.cluster) or (not self._credential and header.zxid < self.last_zxid)
+        is_other_id = len({self._ensemble_id, header.ensemble} - {""}) > 1
+        is_behind = not self._credential and header.zxid < self.last_zxid
+        return is_other_id or is_behind or self._cluster not in ("", header.cluster)
 
     def _opened(self, response: session_pb2.Opened) -> None:
         if self._is_other_timeline(response.header):
@@ -342,6 +345,7 @@ class Session:
             self.watches.begin_again(self.last_zxid)
         self._credential = self._credential or response.session
         self._cluster = response.header.cluster
+        self._ensemble_id = response.header.ensemble
         self.lease.timeout = _seconds(response.timeout)
         self.window.writes_max = max(1, response.writes_in_flight_max)
         self.window.request_bytes_max = response.request_bytes_max

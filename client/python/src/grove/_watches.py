@@ -113,7 +113,7 @@ class Watch:
         return change
 
     def _resync_each_session(self) -> Watch:
-        """Request a RESYNC in each new session, because the client cannot always detect that the ensemble was wiped."""
+        """Request a RESYNC in each new session, because the client cannot detect a rollback of all members."""
         self._rereads = True
         return self
 
@@ -268,7 +268,7 @@ class Watches:
         return requests
 
     def begin_again(self, zxid: int) -> None:
-        """The ensemble is at an earlier zxid than this client has seen, as after a restore: no watch can resume."""
+        """The ensemble was replaced, or is at an earlier zxid than this client has seen: no watch can resume."""
         self._complete = zxid
         for watch in self._all.values():
             watch._from_zxid, watch._zxid, watch._at_zxid = zxid, 0, 0

@@ -147,6 +147,17 @@ public interface GroveClient extends GroveReader {
     /** The session, once it is open. */
     Optional<SessionInfo> session();
 
+    /**
+     * The ID of the session's ensemble, which changes when an ensemble is created anew or restored. A watch may
+     * {@linkplain WatchOptions#resumingFrom resume} from an earlier session's zxid only if both sessions have the same
+     * ID. Empty until the session is open, and if the member does not report an ID.
+     *
+     * <p>A class that wraps a client should override this; by default it is empty.
+     */
+    default Optional<String> ensembleId() {
+        return Optional.empty();
+    }
+
     /** The current state of the session. */
     SessionState state();
 

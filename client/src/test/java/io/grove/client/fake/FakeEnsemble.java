@@ -47,6 +47,7 @@ public final class FakeEnsemble {
     private Function<Request, ErrorReason> rejections = request -> null;
     private boolean rejectsCredentials;
     private String cluster = "fake";
+    private String id = "";
     private long zxid;
     private long historyFrom;
     private int writesInFlightMax = 100;
@@ -69,6 +70,11 @@ public final class FakeEnsemble {
     /** Gives the ensemble another name. */
     public synchronized void rename(String name) {
         cluster = name;
+    }
+
+    /** Gives the ensemble an ID. */
+    public synchronized void identify(String ensembleId) {
+        id = ensembleId;
     }
 
     /** Sets the limits that members announce: writes in flight, and data size in bytes. */
@@ -238,6 +244,7 @@ public final class FakeEnsemble {
     private ResponseHeader header(String member) {
         return ResponseHeader.newBuilder()
                 .setCluster(cluster)
+                .setEnsemble(id)
                 .setMember(member)
                 .setTerm(1)
                 .setZxid(zxid)

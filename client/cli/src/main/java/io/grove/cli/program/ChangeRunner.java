@@ -4,7 +4,6 @@ import io.grove.cli.program.ResumeFile.Position;
 import io.grove.cli.thread.DaemonThreads;
 import io.grove.client.GroveException;
 import io.grove.client.WatchEvent;
-import io.grove.client.WatchListener;
 import io.grove.client.Znode;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * once per event, inside the callback, while later events wait at the member. With a settle time, it runs the program
  * once for the last event of a burst. Thread-safe.
  */
-public final class ChangeRunner implements WatchListener {
+public final class ChangeRunner implements ResumingListener {
     /** Exit codes after HUP, INT, QUIT, KILL and TERM. Others, such as SEGV and PIPE, are failures of the program. */
     private static final Set<Integer> INTERRUPTED = Set.of(129, 130, 131, 137, 143);
 
@@ -103,7 +102,7 @@ public final class ChangeRunner implements WatchListener {
         this.reader = reader;
         this.remarks = remarks;
         this.handledBefore = from;
-        this.seen = new Position(from.watchedFrom(), 0);
+        this.seen = from.upTo(from.watchedFrom());
     }
 
     /**
@@ -142,6 +141,11 @@ public final class ChangeRunner implements WatchListener {
         } catch (GroveException e) {
             done.completeExceptionally(e);
         }
+    }
+
+    @Override
+    public synchronized void continuesIn(String ensembleId) {
+        seen = seen.in(ensembleId);
     }
 
     @Override
@@ -355,7 +359,7 @@ public final class ChangeRunner implements WatchListener {
             if (done.isDone() || isScheduled || zxid <= seen.zxid()) {
                 return;
             }
-            position = new Position(zxid, 0);
+            position = seen.upTo(zxid);
             seen = position;
         }
         handled(position);

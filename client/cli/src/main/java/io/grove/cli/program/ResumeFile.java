@@ -1,6 +1,7 @@
 package io.grove.cli.program;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNullElse;
 
 import io.grove.client.WatchEvent;
 import java.io.IOException;
@@ -8,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A file that records the last event for which a program ran, so that a later command can resume there. A process crash
@@ -16,15 +19,43 @@ import java.util.Optional;
  * @param path the file
  */
 public record ResumeFile(Path path) {
+    /** The parts of a {@link Position}, of which the last two are optional. */
+    private static final Pattern CONTENT = Pattern.compile("(\\d{1,18})(?:\\s+(\\d{1,9})(?:\\s+([0-9a-f-]{36}))?)?");
+
     /**
      * The last event that was handled.
      *
      * @param zxid its zxid
      * @param events how many events of this zxid were handled; one command can cause several
+     * @param ensembleId the ensemble to which the zxid belongs; empty if it is unknown
      */
-    public record Position(long zxid, int events) {
+    public record Position(long zxid, int events, String ensembleId) {
         /** The position of an empty file. No ensemble has reached this zxid, so the watch begins with RESYNC. */
         static final Position UNKNOWN = new Position(Long.MAX_VALUE, 0);
+
+        /** A position in an unknown ensemble. */
+        public Position(long zxid, int events) {
+            this(zxid, events, "");
+        }
+
+        /** This position in the ensemble with this ID. */
+        public Position in(String ensemble) {
+            return new Position(zxid, events, ensemble);
+        }
+
+        /** The position after all events up to a zxid, in the same ensemble. */
+        public Position upTo(long last) {
+            return new Position(last, 0, ensembleId);
+        }
+
+        /**
+         * Whether a watch cannot resume from here in an ensemble whose newest position is {@code now}, because that
+         * ensemble was created anew, was restored, or has lost data.
+         */
+        public boolean isForeignTo(Position now) {
+            boolean areKnown = !ensembleId.isEmpty() && !now.ensembleId.isEmpty();
+            return zxid > now.zxid || (areKnown && !ensembleId.equals(now.ensembleId));
+        }
 
         /** The zxid after which a watch has to begin; it delivers the handled events of the last zxid again. */
         public long watchedFrom() {
@@ -52,9 +83,13 @@ public record ResumeFile(Path path) {
         public Position after(WatchEvent event) {
             if (event.type() == WatchEvent.Type.RESYNC) {
                 // A RESYNC covers all events up to its zxid.
-                return new Position(event.zxid(), 0);
+                return upTo(event.zxid());
             }
-            return new Position(event.zxid(), event.zxid() == zxid ? events + 1 : 1);
+            return new Position(event.zxid(), event.zxid() == zxid ? events + 1 : 1, ensembleId);
+        }
+
+        private String text() {
+            return (zxid + " " + events + " " + ensembleId).strip();
         }
     }
 
@@ -67,21 +102,25 @@ public record ResumeFile(Path path) {
         if (!Files.exists(path)) {
             return Optional.empty();
         }
-        String[] words = Files.readString(path, UTF_8).strip().split("\\s+", -1);
-        if (words[0].isEmpty()) {
+        String text = Files.readString(path, UTF_8).strip();
+        if (text.isEmpty()) {
             return Optional.of(Position.UNKNOWN);
         }
-        if (words.length > 2 || !words[0].matches("\\d{1,18}") || !(words.length < 2 || words[1].matches("\\d{1,9}"))) {
+        Matcher words = CONTENT.matcher(text);
+        if (!words.matches()) {
             throw new IOException("it is not a resume file");
         }
-        return Optional.of(new Position(Long.parseLong(words[0]), words.length < 2 ? 0 : Integer.parseInt(words[1])));
+        return Optional.of(new Position(
+                Long.parseLong(words.group(1)),
+                Integer.parseInt(requireNonNullElse(words.group(2), "0")),
+                requireNonNullElse(words.group(3), "")));
     }
 
     /** Replaces the content. A symbolic link is preserved. */
     public void write(Position position) throws IOException {
         Path file = Files.exists(path) ? path.toRealPath() : path;
         Path next = file.resolveSibling(file.getFileName() + ".new");
-        Files.writeString(next, position.zxid() + " " + position.events() + "\n", UTF_8);
+        Files.writeString(next, position.text() + "\n", UTF_8);
         Files.move(next, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
     }
 }

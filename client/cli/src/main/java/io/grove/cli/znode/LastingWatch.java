@@ -2,6 +2,7 @@ package io.grove.cli.znode;
 
 import io.grove.Grove;
 import io.grove.cli.program.ResumeFile.Position;
+import io.grove.cli.program.ResumingListener;
 import io.grove.client.ClientConfig;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
@@ -40,10 +41,13 @@ final class LastingWatch implements AutoCloseable {
     private final GroveClient first;
     private final @Nullable ClientConfig renewal;
     private final Target target;
-    private final WatchListener listener;
+    private final ResumingListener listener;
     private final Consumer<String> remarks;
     private volatile GroveClient client;
     private Part part;
+
+    /** The ensemble to which the watch's position belongs; empty if it is unknown. */
+    private String ensembleId = "";
 
     /** What is watched. */
     record Target(String path, WatchMode mode, WatchOptions options) {}
@@ -58,7 +62,7 @@ final class LastingWatch implements AutoCloseable {
             GroveClient first,
             @Nullable ClientConfig renewal,
             Target target,
-            WatchListener listener,
+            ResumingListener listener,
             Consumer<String> remarks) {
         this.first = first;
         this.renewal = renewal;
@@ -84,6 +88,7 @@ final class LastingWatch implements AutoCloseable {
             }
             part.ended(e);
         }
+        ensembleId = first.ensembleId().orElse("");
         if (!isResumed) {
             part.beginAt(first.lastZxidSeen());
         }
@@ -127,11 +132,13 @@ final class LastingWatch implements AutoCloseable {
             if (endsBefore(end, newest)) {
                 return;
             }
-            if (newest.join() < last.zxid()) {
-                // The ensemble is behind the last event: it has lost its data, or has an older state from a backup.
-                listener.changed(
-                        new WatchEvent(WatchEvent.Type.RESYNC, target.path(), newest.join(), Optional.empty()));
-                last = new Position(newest.join(), 0);
+            Position now = new Position(newest.join(), 0, client.ensembleId().orElse(""));
+            boolean isForeign = last.in(ensembleId).isForeignTo(now);
+            ensembleId = now.ensembleId();
+            listener.continuesIn(ensembleId);
+            if (isForeign) {
+                listener.changed(new WatchEvent(WatchEvent.Type.RESYNC, target.path(), now.zxid(), Optional.empty()));
+                last = now;
                 part = new Part(last);
             }
             WatchOptions resumed =

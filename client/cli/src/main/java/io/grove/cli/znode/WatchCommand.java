@@ -6,6 +6,7 @@ import io.grove.cli.MayBeEmpty;
 import io.grove.cli.Output;
 import io.grove.cli.StopSignal;
 import io.grove.cli.program.Program;
+import io.grove.cli.program.ResumingListener;
 import io.grove.cli.subtree.Gaps;
 import io.grove.cli.thread.DaemonThreads;
 import io.grove.cli.znode.LastingWatch.Target;
@@ -14,7 +15,6 @@ import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
 import io.grove.client.ScanOptions;
 import io.grove.client.WatchEvent;
-import io.grove.client.WatchListener;
 import io.grove.client.WatchMode;
 import io.grove.client.WatchOptions;
 import java.util.List;
@@ -118,7 +118,7 @@ public final class WatchCommand extends ClientCommand {
      * Creates a watch that continues in a new session after an expiry, except in {@code grove shell}, where it ends
      * with the session that all commands share.
      */
-    LastingWatch watch(GroveClient client, Target target, WatchListener listener) {
+    LastingWatch watch(GroveClient client, Target target, ResumingListener listener) {
         ClientConfig renewal = source().isSessionShared() ? null : connection().clientConfig();
         return new LastingWatch(client, renewal, target, listener, output()::remark);
     }
@@ -172,7 +172,7 @@ public final class WatchCommand extends ClientCommand {
                 false));
     }
 
-    private final class Printer implements WatchListener {
+    private final class Printer implements ResumingListener {
         private final CompletableFuture<Void> done = new CompletableFuture<>();
         private long printed;
 

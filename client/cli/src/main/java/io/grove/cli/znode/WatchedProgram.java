@@ -99,8 +99,11 @@ final class WatchedProgram {
             throws InterruptedException {
         String path = target.path();
         ResumeFile file = resume == null ? null : new ResumeFile(resume);
-        long now = client.blocking().sync();
-        Position from = start(command, now, file);
+        Position now =
+                new Position(client.blocking().sync(), 0, client.ensembleId().orElse(""));
+        Position saved = start(command, now, file);
+        boolean isForeign = saved.isForeignTo(now);
+        Position from = isForeign ? now : saved.in(now.ensembleId());
         CurrentZnodes znodes = new CurrentZnodes(command.connection().clientConfig());
         StopSignal signal = command.source().takeStopSignal();
         AtomicInteger exitCode = new AtomicInteger();
@@ -115,16 +118,14 @@ final class WatchedProgram {
         ChangeRunner runner = new ChangeRunner(words(arguments), times(), file, from, znodes::get, failures);
         var _ = signal.stopped().thenRun(runner::stop).thenRun(znodes::close);
         WatchOptions resumed =
-                target.options().withDetail(WatchOptions.Detail.DATA).resumingFrom(Math.min(now, from.watchedFrom()));
+                target.options().withDetail(WatchOptions.Detail.DATA).resumingFrom(from.watchedFrom());
         try (znodes;
                 LastingWatch watch = command.watch(client, new Target(path, target.mode(), resumed), runner)) {
             if (isInitial) {
-                runner.runInitial(path, Math.min(now, from.zxid()));
+                runner.runInitial(path, from.zxid());
             }
-            if (from.zxid() > now) {
-                // The saved zxid is ahead of the ensemble: the resume file is empty, belongs to another ensemble, or is
-                // ahead of a restored backup.
-                runner.changed(new WatchEvent(WatchEvent.Type.RESYNC, path, now, Optional.empty()));
+            if (isForeign) {
+                runner.changed(new WatchEvent(WatchEvent.Type.RESYNC, path, now.zxid(), Optional.empty()));
             }
             if (!runner.done().isDone()) {
                 watch.begin();
@@ -154,13 +155,12 @@ final class WatchedProgram {
      * The position at which the watch starts. A new resume file is written immediately, because even the first run may
      * be interrupted.
      */
-    private Position start(ConnectedCommand command, long zxid, @Nullable ResumeFile file) {
+    private Position start(ConnectedCommand command, Position now, @Nullable ResumeFile file) {
         try {
             Optional<Position> last = file == null ? Optional.empty() : file.read();
             if (last.isPresent()) {
                 return last.get();
             }
-            Position now = new Position(zxid, 0);
             if (file != null) {
                 file.write(now);
             }

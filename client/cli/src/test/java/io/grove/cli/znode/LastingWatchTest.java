@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,7 +27,7 @@ class LastingWatchTest {
     private static final Duration SOON = Duration.ofSeconds(20);
     private static final Target ALL = new Target("/", WatchMode.PERSISTENT_RECURSIVE, WatchOptions.all());
 
-    private final FakeEnsemble ensemble = new FakeEnsemble();
+    private final FakeEnsemble ensemble = ensemble("first");
     private final FakeGrpcMembers members = new FakeGrpcMembers(ensemble, 1);
     private final ClientConfig config = ClientConfig.of(members.addresses());
     private final GroveClient first = Grove.connect(config);
@@ -38,8 +39,14 @@ class LastingWatchTest {
         members.close();
     }
 
-    private void create(String... paths) throws InterruptedException {
-        try (GroveClient writer = Grove.connect(config)) {
+    private static FakeEnsemble ensemble(String id) {
+        FakeEnsemble identified = new FakeEnsemble();
+        identified.identify(id);
+        return identified;
+    }
+
+    private static void create(ClientConfig in, String... paths) throws InterruptedException {
+        try (GroveClient writer = Grove.connect(in)) {
             for (String path : paths) {
                 writer.blocking().create(path, null);
             }
@@ -64,10 +71,10 @@ class LastingWatchTest {
                 },
                 remark -> {})) {
             watch.begin();
-            create(paths);
+            create(config, paths);
             await().atMost(SOON).until(() -> events.size() == paths.length);
             List.copyOf(ensemble.sessionIds()).forEach(ensemble::expire);
-            create("/late");
+            create(config, "/late");
             watch.keep(end);
         }
     }
@@ -86,5 +93,16 @@ class LastingWatchTest {
         }
 
         assertThat(events.get(3).type()).isEqualTo(WatchEvent.Type.RESYNC);
+    }
+
+    @Test
+    void anotherEnsembleThatHasPassedTheZxidLeadsToResync() throws Exception {
+        try (FakeGrpcMembers other = new FakeGrpcMembers(ensemble("second"), 1)) {
+            ClientConfig renewal = ClientConfig.of(other.addresses());
+            create(renewal, IntStream.range(0, 20).mapToObj(i -> "/new" + i).toArray(String[]::new));
+            renewAfter(renewal, "/a");
+        }
+
+        assertThat(events.get(1).type()).isEqualTo(WatchEvent.Type.RESYNC);
     }
 }

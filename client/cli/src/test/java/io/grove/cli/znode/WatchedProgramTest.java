@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -194,6 +195,18 @@ class WatchedProgramTest {
         linked.write(new Position(5, 1));
 
         assertThat(resume.read()).contains(new Position(5, 1));
+    }
+
+    @Test
+    void resumeFileTellsEnsemblesApart() throws Exception {
+        String own = new UUID(0, 1).toString();
+        resume.write(new Position(5, 1, own));
+        Position saved = resume.read().orElseThrow();
+
+        assertThat(saved.isForeignTo(new Position(9, 0, new UUID(0, 2).toString())))
+                .isTrue();
+        assertThat(saved.isForeignTo(new Position(9, 0, own))).isFalse();
+        assertThat(saved.isForeignTo(new Position(9, 0))).isFalse();
     }
 
     @Test

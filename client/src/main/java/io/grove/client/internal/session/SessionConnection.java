@@ -381,8 +381,10 @@ final class SessionConnection implements StreamAttempt.Owner {
         Duration timeout = ResponseMapping.duration(response.getTimeout());
         traffic.opened(response);
         status.saw(response.getHeader().getZxid());
-        status.servedAs(new SessionInfo(
-                handshake.opened(response), timeout, streams.search().current()));
+        status.servedAs(
+                new SessionInfo(
+                        handshake.opened(response), timeout, streams.search().current()),
+                response.getHeader().getEnsemble());
         step(Event.OPENED);
         continueClosing();
         streams.leaveIfDue(traffic.window());

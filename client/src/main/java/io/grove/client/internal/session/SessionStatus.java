@@ -17,6 +17,7 @@ final class SessionStatus {
     private volatile SessionState state = SessionState.CONNECTING;
     private volatile @Nullable SessionInfo info;
     private volatile long lastZxidSeen;
+    private volatile String ensembleId = "";
     private volatile String problem = "no member was tried yet";
 
     SessionState state() {
@@ -29,6 +30,10 @@ final class SessionStatus {
 
     long lastZxidSeen() {
         return lastZxidSeen;
+    }
+
+    Optional<String> ensembleId() {
+        return Optional.of(ensembleId).filter(id -> !id.isEmpty());
     }
 
     /** Why no member serves the session; empty while one does. */
@@ -81,7 +86,8 @@ final class SessionStatus {
         return notifyListeners(SessionEvent.SUSPENDED);
     }
 
-    void servedAs(SessionInfo session) {
+    void servedAs(SessionInfo session, String ensemble) {
+        ensembleId = ensemble;
         info = session;
     }
 

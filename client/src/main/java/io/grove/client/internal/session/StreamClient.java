@@ -223,6 +223,11 @@ public final class StreamClient extends Reads implements GroveClient {
     }
 
     @Override
+    public Optional<String> ensembleId() {
+        return status.ensembleId();
+    }
+
+    @Override
     public SessionState state() {
         return status.state();
     }

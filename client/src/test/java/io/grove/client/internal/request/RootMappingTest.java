@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 /** The client root is applied to every path field of the protocol, and to paths in error messages. */
 class RootMappingTest {
     private static final String NO_PATHS =
-            "after before cluster id member name names next_page_token page_token scheme traceparent tracestate";
+            "after before cluster ensemble id member name names next_page_token page_token scheme"
+                    + " traceparent tracestate";
 
     private static void collect(Descriptor type, Set<Descriptor> seen, Set<String> texts) {
         if (!seen.add(type) || type.equals(Error.getDescriptor())) {

@@ -83,7 +83,7 @@ public final class GrpcEndpoint implements AutoCloseable {
     public GrpcEndpoint(EndpointServices services, NetworkBuffers buffers, String version, @Nullable EndpointTls tls) {
         this.services = services;
         GroveConfig config = services.config();
-        Headers headers = new Headers(config.ensemble(), services.log(), services.core()::staleMs);
+        Headers headers = new Headers(config.ensemble(), services.ensemble(), services.log(), services.core()::staleMs);
         Spans spans = services.spans();
         this.calls = new UnaryResponses(
                 services.meters(), services.ticker(), executor, config.get(Settings.REQUEST_TIMEOUT));

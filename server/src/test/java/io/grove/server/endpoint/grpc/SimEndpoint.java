@@ -108,7 +108,7 @@ final class SimEndpoint {
                 null,
                 member.time(),
                 member.time());
-        Headers headers = new Headers(CONFIG.ensemble(), member.log(), member.core()::staleMs);
+        Headers headers = new Headers(CONFIG.ensemble(), Optional::empty, member.log(), member.core()::staleMs);
         UnaryResponses calls = new UnaryResponses(METERS, member.time(), member.time(), REQUEST_TIMEOUT_MS);
         ScanCalls scans = new ScanCalls(
                 ScanCalls.Pages.of(new CallRequests(services), REQUEST_TIMEOUT_MS),

@@ -53,7 +53,11 @@ public final class SimSessionEndpoint {
                 clock);
         UnaryResponses calls = new UnaryResponses(METERS, clock, clock, REQUEST_TIMEOUT_MS);
         service = new SessionGrpcService(
-                services, calls, new Headers(CONFIG.ensemble(), node.log(), node.core()::staleMs), clock, () -> clock);
+                services,
+                calls,
+                new Headers(CONFIG.ensemble(), Optional::empty, node.log(), node.core()::staleMs),
+                clock,
+                () -> clock);
     }
 
     private static GroveConfig config() {

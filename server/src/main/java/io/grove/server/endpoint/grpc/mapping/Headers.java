@@ -6,15 +6,27 @@ import io.grove.api.v1.ResponseHeader;
 import io.grove.replication.ReplicatedLog;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.request.ServerResponse;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** Creates response headers. */
 public final class Headers {
     private final GroveConfig.Ensemble ensemble;
     private final ReplicatedLog log;
     private final LongSupplier staleness;
+    private final Supplier<Optional<UUID>> ensembleId;
 
-    public Headers(GroveConfig.Ensemble ensemble, ReplicatedLog log, LongSupplier staleness) {
+    /** The ensemble ID as text. It never changes once it is known, so it is not looked up for each response. */
+    private volatile String knownId = "";
+
+    public Headers(
+            GroveConfig.Ensemble ensemble,
+            Supplier<Optional<UUID>> ensembleId,
+            ReplicatedLog log,
+            LongSupplier staleness) {
+        this.ensembleId = ensembleId;
         this.staleness = staleness;
         this.ensemble = ensemble;
         this.log = log;
@@ -53,6 +65,14 @@ public final class Headers {
                 .setCluster(ensemble.cluster())
                 .setMember(ensemble.self().value())
                 .setTerm(log.status().term())
-                .setZxid(zxid);
+                .setZxid(zxid)
+                .setEnsemble(ensembleId());
+    }
+
+    private String ensembleId() {
+        if (knownId.isEmpty()) {
+            ensembleId.get().ifPresent(id -> knownId = id.toString());
+        }
+        return knownId;
     }
 }
