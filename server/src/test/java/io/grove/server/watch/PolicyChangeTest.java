@@ -6,6 +6,7 @@ import io.grove.access.AccessEdit;
 import io.grove.access.PathMode;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
+import io.grove.command.FeatureLevel;
 import io.grove.command.Result;
 import io.grove.machine.Applied;
 import io.grove.machine.CoordinationMachine;
@@ -13,9 +14,11 @@ import io.grove.server.config.TestConfig;
 import io.grove.server.state.LocalState;
 import io.grove.server.state.RootHistory;
 import io.grove.server.time.SystemTicker;
+import io.grove.tree.Acl;
 import io.grove.tree.Caller;
 import io.grove.tree.Identity;
 import io.grove.tree.Permission;
+import io.grove.tree.SystemPaths;
 import io.grove.tree.ZnodePath;
 import java.util.List;
 import java.util.OptionalInt;
@@ -44,6 +47,8 @@ class PolicyChangeTest {
 
     @BeforeEach
     void createRoles() {
+        apply(new Command.RaiseFeatureLevel(FeatureLevel.ACCESS));
+        apply(new Command.SetAcl(SystemPaths.ZOOKEEPER, Acl.WORLD_READ, OptionalLong.empty()));
         change(Stream.of(
                 new AccessEdit.AddRole("own"), new AccessEdit.Bind("own", ANN), new AccessEdit.AddRole("other")));
     }
@@ -149,7 +154,10 @@ class PolicyChangeTest {
     }
 
     private void change(Stream<AccessEdit> edits) {
-        Command command = new Command.ChangeAccess(edits.toList(), OptionalLong.empty());
+        apply(new Command.ChangeAccess(edits.toList(), OptionalLong.empty()));
+    }
+
+    private void apply(Command command) {
         Applied applied = CoordinationMachine.apply(state.current(), 1, CommandEnvelope.ofEnsemble(command));
         assertThat(applied.result()).isNotInstanceOf(Result.Failure.class);
         state.applied(List.of(applied));
