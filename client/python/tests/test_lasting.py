@@ -189,7 +189,10 @@ async def test_a_pending_write_is_not_resent_in_a_new_session(grove_member: Memb
 async def test_an_ensemble_with_another_id_leads_to_a_resync() -> None:
     async with fake_member() as member:
         member.ensemble_id = "first"
-        async with grove.Client(member.address, session_timeout=60, lasting=True) as client, client.watch("/x") as watch:
+        async with (
+            grove.Client(member.address, session_timeout=60, lasting=True) as client,
+            client.watch("/x") as watch,
+        ):
             member.ensemble_id = "second"
             member.reject("SESSION_EXPIRED")
             member.rejection = ""
