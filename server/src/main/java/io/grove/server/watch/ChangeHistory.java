@@ -223,8 +223,9 @@ public final class ChangeHistory {
         if (!lastChanges.hasAfter(zxid, watch) || !reachBack(parts, zxid)) {
             return 0;
         }
-        PolicyChange change = missesPolicyChange(watch, zxid) ? policyChangeAfter(zxid) : null;
-        return countAfter(parts, zxid, false) + (change == null ? 0 : change.cost(watch));
+        List<PolicyChange> missed = missesPolicyChange(watch, zxid) ? policyChangesSince(zxid) : List.of();
+        return countAfter(parts, zxid, false)
+                + missed.stream().mapToLong(change -> change.cost(watch)).sum();
     }
 
     /** Other watches cover one path, so either they are denied, or they get all their missed events. */
@@ -232,18 +233,22 @@ public final class ChangeHistory {
         return watch.mode() == WatchMode.PERSISTENT_RECURSIVE && zxid < policy.version();
     }
 
-    /** The change from the policy at an earlier zxid to the current one; null if that policy is no longer kept. */
-    private @Nullable PolicyChange policyChangeAfter(long zxid) {
-        AccessTable earlier = policies.at(zxid);
-        return earlier == null ? null : new PolicyChange(earlier, policy);
+    /**
+     * The changes from each policy since a zxid to the current one; empty if they are no longer kept. The policies in
+     * between matter, because the client may resume again from the zxid of any replayed event.
+     */
+    private List<PolicyChange> policyChangesSince(long zxid) {
+        return policies.since(zxid).stream()
+                .map(earlier -> new PolicyChange(earlier, policy))
+                .toList();
     }
 
     private boolean mayHaveOtherPermissions(Access access, Watch watch, long zxid) {
         if (!missesPolicyChange(watch, zxid)) {
             return false;
         }
-        PolicyChange change = policyChangeAfter(zxid);
-        return change == null || change.affects(access, watch);
+        List<PolicyChange> missed = policyChangesSince(zxid);
+        return missed.isEmpty() || missed.stream().anyMatch(change -> change.affects(access, watch));
     }
 
     /**
@@ -281,7 +286,8 @@ public final class ChangeHistory {
 
     /**
      * The events that a watch has missed, in order; for a one-shot watch only the first. One RESYNC if they are unknown
-     * or too many, or if the watch has missed a {@link PolicyChange}. A sink that resumes in pages gets the events of as many writes as fit together with their data.
+     * or too many, or if the watch has missed a {@link PolicyChange}. A sink that resumes in pages gets the events of
+     * as many writes as fit together with their data.
      *
      * @param sink the stream that receives the watch's events
      * @param watch the watch, which is not in the table yet

@@ -55,7 +55,7 @@ final class PolicyChange {
 
     /** The number of paths that the comparison for a watch examines. */
     long cost(Watch watch) {
-        return (long) before.pathsBelow(watch.path()) + after.pathsBelow(watch.path());
+        return 1L + before.pathsBelow(watch.path()) + after.pathsBelow(watch.path());
     }
 
     /** A client may resume with a secret that is newer than the earlier policy, which would treat it as revoked. */

@@ -2,7 +2,8 @@ package io.grove.server.watch;
 
 import io.grove.access.AccessTable;
 import io.grove.server.collection.Timeline;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The policies that were replaced last, so that a resuming watch gets RESYNC only if it has missed a change to its own
@@ -38,11 +39,12 @@ final class RecentPolicies {
         return OVERHEAD_ENTRIES + policy.entries();
     }
 
-    /** The policy that applied after the write with this zxid; null if it is no longer kept, or was not replaced. */
-    @Nullable AccessTable at(long zxid) {
-        int position = policies.positionFrom(zxid + 1);
-        AccessTable policy = position == policies.size() ? null : policies.value(position);
-        return policy != null && policy.version() <= zxid ? policy : null;
+    /** The replaced policies that have applied since the write with this zxid; empty unless all of them are kept. */
+    List<AccessTable> since(long zxid) {
+        List<AccessTable> since = IntStream.range(policies.positionFrom(zxid + 1), policies.size())
+                .mapToObj(policies::value)
+                .toList();
+        return !since.isEmpty() && since.getFirst().version() <= zxid ? since : List.of();
     }
 
     void clear() {

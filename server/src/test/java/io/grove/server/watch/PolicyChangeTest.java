@@ -109,15 +109,16 @@ class PolicyChangeTest {
     }
 
     @Test
-    void aResumedWatchComparesThePolicyAtItsZxidWithTheCurrentOne() {
+    void aResumedWatchGetsResyncForALossThatWasUndone() {
         long open = state.current().zxid();
         change("close /app/db");
-        long closed = state.current().zxid();
-        change("close /elsewhere");
         change("read own /app");
+        long granted = state.current().zxid();
+        change("close /elsewhere");
+        change("close /app/mail");
 
-        assertThat(resumed(RECURSIVE, open)).isEmpty();
-        assertThat(resumed(RECURSIVE, closed)).isEqualTo(RESYNC);
+        assertThat(resumed(RECURSIVE, open)).isEqualTo(RESYNC);
+        assertThat(resumed(RECURSIVE, granted)).isEmpty();
     }
 
     @Test
