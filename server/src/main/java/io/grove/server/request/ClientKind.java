@@ -45,6 +45,11 @@ public enum ClientKind {
         return this == ZOOKEEPER;
     }
 
+    /** Whether the client expects a server without a leader to disconnect it soon, however long its timeout is. */
+    public boolean expectsSyncLimit() {
+        return this == ZOOKEEPER;
+    }
+
     /** Whether the client treats every frame, even an event, as proof that its session is alive. */
     public boolean takesEventsForHeartbeats() {
         return this == ZOOKEEPER;

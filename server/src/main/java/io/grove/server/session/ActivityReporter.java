@@ -224,7 +224,7 @@ public final class ActivityReporter {
         // A member that was paused has had no chance to get a confirmation, and usually gets one at once.
         boolean hasJustResumed = isRecent(resumedNanos);
         long silentMs = confirmedNanos == null ? Long.MAX_VALUE : ageMs(confirmedNanos);
-        int late = 0;
+        int late = disconnectBeyondSyncLimit();
         for (Iterator<Map.Entry<Renewal, ArrayDeque<Activity>>> all =
                         waiting.entrySet().iterator();
                 all.hasNext(); ) {
@@ -241,6 +241,18 @@ public final class ActivityReporter {
         if (late > 0) {
             LOG.info("event=clients_sent_away count={} reason=\"no leader has confirmed their sessions\"", late);
         }
+    }
+
+    /** Disconnects the ZooKeeper clients of a member that is cut off, including idle ones. Returns their number. */
+    private int disconnectBeyondSyncLimit() {
+        if (confirmedNanos == null || !times.isBeyondSyncLimit(ageMs(confirmedNanos)) || isRecovering()) {
+            return 0;
+        }
+        List<SessionConnection> late = registry.connections().stream()
+                .filter(connection -> connection.kind().expectsSyncLimit() && !connection.isOver())
+                .toList();
+        late.forEach(SessionConnection::abandon);
+        return late.size();
     }
 
     /** Handles the response to a report. */

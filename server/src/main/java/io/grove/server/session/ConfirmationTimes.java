@@ -19,6 +19,9 @@ public record ConfirmationTimes(long tickMs) {
     /** A short session reserves this time for reconnecting, which is no faster for a shorter timeout. */
     private static final long RECONNECT_MS = 2_000;
 
+    /** A ZooKeeper follower that loses its leader closes all connections after this time: 5 ticks of 2 s by default. */
+    private static final long SYNC_LIMIT_MS = 10_000;
+
     /** The age at which an unconfirmed report indicates a failure. */
     public long overdueMs() {
         return Math.max(LIMIT_MIN_MS, 3 * tickMs);
@@ -45,6 +48,14 @@ public record ConfirmationTimes(long tickMs) {
     public boolean isLate(long timeoutMs, long waitedMs, long silentMs) {
         long limitMs = limitMs(timeoutMs);
         return waitedMs >= limitMs && (silentMs >= limitMs - 2 * tickMs || waitedMs >= timeoutMs / 2);
+    }
+
+    /**
+     * Whether a member that has had no confirmation for this long disconnects its ZooKeeper clients. Curator reports a
+     * session as lost one timeout after the disconnect, so any later disconnect would prolong an overlap of leaders.
+     */
+    public boolean isBeyondSyncLimit(long silentMs) {
+        return silentMs >= Math.max(overdueMs(), SYNC_LIMIT_MS - tickMs);
     }
 
     /** Whether a client's last frame is too old to renew its session in further reports (DEAD_SESSIONS_EXPIRE). */

@@ -60,9 +60,8 @@ class ShortOutageTest {
         assertThat(frames(stream)).singleElement().isInstanceOf(OutboundFrame.Progress.class);
     }
 
-    /** The longest outage exceeds the staleness limit and the request timeout together. */
     @ParameterizedTest
-    @CsvSource({"GROVE,10000,5", "ZOOKEEPER,10000,5", "GROVE,30000,8", "ZOOKEEPER,30000,17"})
+    @CsvSource({"GROVE,10000,5", "ZOOKEEPER,10000,5", "GROVE,30000,8", "ZOOKEEPER,30000,8"})
     void busyClientStaysAndAllItsReadsSucceed(ClientKind kind, long timeoutMs, int outageSeconds) {
         SessionStream stream = open(kind, timeoutMs);
         readEverySecond(stream, 1);
@@ -94,6 +93,21 @@ class ShortOutageTest {
                 .isInstanceOfSatisfying(
                         OutboundFrame.ResponseFrame.class,
                         frame -> assertThat(frame.response().zxid()).isGreaterThanOrEqualTo(zxid));
+    }
+
+    @Test
+    void partitionedMemberDisconnectsAnIdleZooKeeperClientWithinTenSeconds() {
+        SessionStream zooKeeper = open(ClientKind.ZOOKEEPER, LONG_TIMEOUT_MS);
+        SessionStream grove = open(ClientKind.GROVE, LONG_TIMEOUT_MS);
+        ensemble.time.advance(12_000);
+
+        ensemble.log.cut(follower.id());
+        ensemble.time.advance(8_000);
+        assertThat(frames(zooKeeper)).isEmpty();
+        ensemble.time.advance(2_000);
+
+        assertThat(frames(zooKeeper)).containsExactly(new OutboundFrame.Ended(Renewal.UNCONFIRMED));
+        assertThat(frames(grove)).isEmpty();
     }
 
     /** Responses hide the partition from the client, so its member has to disconnect it. */
