@@ -207,7 +207,7 @@ class Link:
 async def apply(name: str, value: Any, link: Link, member: Member) -> None:
     """Apply one fault."""
     of_member: dict[str, Callable[[], None]] = {
-        "expire": lambda: member.call("SessionService/KillSession", {"sessionId": value}),
+        "expire": lambda: member.call("SessionService/KillSession", {"sessionId": value, "now": True}),
         "wipe": member.replace,
         "rename": member.rename,
         "backup": member.back_up,

@@ -55,7 +55,7 @@ func (e *Ensemble) ExpireSession(t testing.TB, session int64) {
 	for isRepeated := false; ; isRepeated = true {
 		leader, err := e.Leader(ctx)
 		if err == nil {
-			request := &grovev1.KillSessionRequest{SessionId: session}
+			request := &grovev1.KillSessionRequest{SessionId: session, Now: true}
 			asOperator := metadata.AppendToOutgoingContext(ctx, "authorization", e.operator(t, leader))
 			err = leader.call(func(connection *grpc.ClientConn) error {
 				_, err := grovev1.NewSessionServiceClient(connection).KillSession(asOperator, request)

@@ -3326,7 +3326,9 @@ func (x *ListSessionsResponse) GetNextPageToken() string {
 type KillSessionRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The session.
-	SessionId     int64 `protobuf:"varint,1,opt,name=session_id,json=sessionId,proto3" json:"session_id,omitempty"`
+	SessionId int64 `protobuf:"varint,1,opt,name=session_id,json=sessionId,proto3" json:"session_id,omitempty"`
+	// Deletes the ephemerals immediately, although the client may still act as the holder of its locks.
+	Now           bool `protobuf:"varint,2,opt,name=now,proto3" json:"now,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3368,11 +3370,20 @@ func (x *KillSessionRequest) GetSessionId() int64 {
 	return 0
 }
 
-// The session is closed.
+func (x *KillSessionRequest) GetNow() bool {
+	if x != nil {
+		return x.Now
+	}
+	return false
+}
+
+// The session is killed.
 type KillSessionResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Member, term and zxid of the response.
-	Header        *ResponseHeader `protobuf:"bytes,1,opt,name=header,proto3" json:"header,omitempty"`
+	Header *ResponseHeader `protobuf:"bytes,1,opt,name=header,proto3" json:"header,omitempty"`
+	// Whether the session still has its ephemerals, because its client may have a lease. Otherwise it is closed.
+	Pending       bool `protobuf:"varint,2,opt,name=pending,proto3" json:"pending,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3412,6 +3423,13 @@ func (x *KillSessionResponse) GetHeader() *ResponseHeader {
 		return x.Header
 	}
 	return nil
+}
+
+func (x *KillSessionResponse) GetPending() bool {
+	if x != nil {
+		return x.Pending
+	}
+	return false
 }
 
 var File_grove_v1_session_proto protoreflect.FileDescriptor
@@ -3652,12 +3670,14 @@ const file_grove_v1_session_proto_rawDesc = "" +
 	"\x14ListSessionsResponse\x120\n" +
 	"\x06header\x18\x01 \x01(\v2\x18.grove.v1.ResponseHeaderR\x06header\x128\n" +
 	"\bsessions\x18\x02 \x03(\v2\x1c.grove.v1.SessionDescriptionR\bsessions\x12&\n" +
-	"\x0fnext_page_token\x18\x03 \x01(\tR\rnextPageToken\"3\n" +
+	"\x0fnext_page_token\x18\x03 \x01(\tR\rnextPageToken\"E\n" +
 	"\x12KillSessionRequest\x12\x1d\n" +
 	"\n" +
-	"session_id\x18\x01 \x01(\x03R\tsessionId\"G\n" +
+	"session_id\x18\x01 \x01(\x03R\tsessionId\x12\x10\n" +
+	"\x03now\x18\x02 \x01(\bR\x03now\"a\n" +
 	"\x13KillSessionResponse\x120\n" +
-	"\x06header\x18\x01 \x01(\v2\x18.grove.v1.ResponseHeaderR\x06header2\x91\x05\n" +
+	"\x06header\x18\x01 \x01(\v2\x18.grove.v1.ResponseHeaderR\x06header\x12\x18\n" +
+	"\apending\x18\x02 \x01(\bR\apending2\x91\x05\n" +
 	"\x0eSessionService\x12B\n" +
 	"\aConnect\x12\x18.grove.v1.ConnectRequest\x1a\x19.grove.v1.ConnectResponse(\x010\x01\x12J\n" +
 	"\vOpenSession\x12\x1c.grove.v1.OpenSessionRequest\x1a\x1d.grove.v1.OpenSessionResponse\x12D\n" +

@@ -56,15 +56,18 @@ type SessionServiceClient interface {
 	// the timeout. The member responds when a leader has confirmed the heartbeat. Errors: SESSION_EXPIRED, WRONG_SECRET,
 	// and NO_LEADER when the member gets no confirmation in time: continue at another member.
 	KeepAlive(ctx context.Context, opts ...grpc.CallOption) (grpc.BidiStreamingClient[KeepAliveRequest, KeepAliveResponse], error)
-	// Closes a session and deletes its ephemerals, at one zxid. Errors: SESSION_EXPIRED, WRONG_SECRET.
+	// Closes a session and deletes its ephemerals, at one zxid; also a killed session that waits for the end of its
+	// lease. Errors: SESSION_EXPIRED, WRONG_SECRET.
 	CloseSession(ctx context.Context, in *CloseSessionRequest, opts ...grpc.CallOption) (*CloseSessionResponse, error)
 	// Returns the identities of the caller.
 	WhoAmI(ctx context.Context, in *WhoAmIRequest, opts ...grpc.CallOption) (*WhoAmIResponse, error)
 	// Lists the sessions of clients. Needs the duty OBSERVE; a tenant's owner sees only that tenant's sessions. Errors:
 	// BAD_ARGUMENTS, NO_AUTH, and NO_NODE for an unknown tenant.
 	ListSessions(ctx context.Context, in *ListSessionsRequest, opts ...grpc.CallOption) (*ListSessionsResponse, error)
-	// Closes any client session and deletes its ephemerals, at one zxid. Needs the duty SESSIONS. Errors: BAD_ARGUMENTS,
-	// NO_AUTH, SESSION_EXPIRED.
+	// Ends any client session. Its client gets SESSION_EXPIRED at once, but its ephemerals are deleted only when its
+	// lease has ended, or the client has confirmed with `CloseSession`. The call does not wait for that, and may be
+	// repeated. Needs the duty SESSIONS. Errors: BAD_ARGUMENTS, NO_AUTH, SESSION_EXPIRED when the session is closed, and
+	// without `now` UPGRADE_NOT_FINISHED.
 	KillSession(ctx context.Context, in *KillSessionRequest, opts ...grpc.CallOption) (*KillSessionResponse, error)
 }
 
@@ -197,15 +200,18 @@ type SessionServiceServer interface {
 	// the timeout. The member responds when a leader has confirmed the heartbeat. Errors: SESSION_EXPIRED, WRONG_SECRET,
 	// and NO_LEADER when the member gets no confirmation in time: continue at another member.
 	KeepAlive(grpc.BidiStreamingServer[KeepAliveRequest, KeepAliveResponse]) error
-	// Closes a session and deletes its ephemerals, at one zxid. Errors: SESSION_EXPIRED, WRONG_SECRET.
+	// Closes a session and deletes its ephemerals, at one zxid; also a killed session that waits for the end of its
+	// lease. Errors: SESSION_EXPIRED, WRONG_SECRET.
 	CloseSession(context.Context, *CloseSessionRequest) (*CloseSessionResponse, error)
 	// Returns the identities of the caller.
 	WhoAmI(context.Context, *WhoAmIRequest) (*WhoAmIResponse, error)
 	// Lists the sessions of clients. Needs the duty OBSERVE; a tenant's owner sees only that tenant's sessions. Errors:
 	// BAD_ARGUMENTS, NO_AUTH, and NO_NODE for an unknown tenant.
 	ListSessions(context.Context, *ListSessionsRequest) (*ListSessionsResponse, error)
-	// Closes any client session and deletes its ephemerals, at one zxid. Needs the duty SESSIONS. Errors: BAD_ARGUMENTS,
-	// NO_AUTH, SESSION_EXPIRED.
+	// Ends any client session. Its client gets SESSION_EXPIRED at once, but its ephemerals are deleted only when its
+	// lease has ended, or the client has confirmed with `CloseSession`. The call does not wait for that, and may be
+	// repeated. Needs the duty SESSIONS. Errors: BAD_ARGUMENTS, NO_AUTH, SESSION_EXPIRED when the session is closed, and
+	// without `now` UPGRADE_NOT_FINISHED.
 	KillSession(context.Context, *KillSessionRequest) (*KillSessionResponse, error)
 	mustEmbedUnimplementedSessionServiceServer()
 }

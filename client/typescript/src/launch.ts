@@ -73,7 +73,7 @@ export async function killSession(
   const response = await fetch(`http://${address}/grove.v1.SessionService/KillSession`, {
     method: "POST",
     headers: { "content-type": "application/json", authorization },
-    body: JSON.stringify({ sessionId: String(sessionId) }),
+    body: JSON.stringify({ sessionId: String(sessionId), now: true }),
     signal: AbortSignal.timeout(STOP_LIMIT_MS),
   });
   const text = await response.text();

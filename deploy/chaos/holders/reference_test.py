@@ -62,8 +62,8 @@ class SecureMemberTest(unittest.TestCase):
         self.assertEqual(self.holders(), [])
 
     def test_a_killed_session_is_reported(self) -> None:
-        """The lease does not cover this."""
-        self.operator.call("SessionService/KillSession", sessionId=self.holders()[0]["sessionId"])
+        """The lease does not cover a kill with `now`."""
+        self.operator.call("SessionService/KillSession", sessionId=self.holders()[0]["sessionId"], now=True)
         self.assertRaisesRegex(GroveError, "SESSION_EXPIRED", next, self.steps)
 
     def test_the_lease_ends_with_the_session(self) -> None:

@@ -59,7 +59,7 @@ fn closing_ends_the_lease() {
 fn learning_of_a_killed_session_ends_the_lease_of_that_session_only() {
     let (client, operator) = (open(), open_admin());
     client.lock("/billing/killed", "").unwrap();
-    let kill = json!({"sessionId": operator.holder("/billing/killed").unwrap()["sessionId"]});
+    let kill = json!({"sessionId": operator.holder("/billing/killed").unwrap()["sessionId"], "now": true});
     operator.call("SessionService/KillSession", kill.clone()).unwrap();
     assert_eq!(client.register("/billing/too-late"), Err("SESSION_EXPIRED".into()));
     assert!(!client.has_lease());

@@ -107,5 +107,5 @@ async def _expire(member: str, data: Path, session_id: int) -> None:
     """End a session as the member's operator, who may do so even if a test uses ACLs."""
     credential = (data / "operator.auth").read_bytes().strip().removeprefix(b"digest:")
     metadata = (("authorization", f"Basic {base64.b64encode(credential).decode()}"),)
-    request = session_pb2.KillSessionRequest(session_id=session_id)
+    request = session_pb2.KillSessionRequest(session_id=session_id, now=True)
     await Stream(member, None, metadata).unary("KillSession", request, _CALL_LIMIT)

@@ -15,10 +15,21 @@ public interface GroveAdmin extends AutoCloseable {
     CompletableFuture<Page<SessionDescription>> sessions(SessionsOptions options);
 
     /**
-     * Closes a client's session and atomically deletes its ephemeral znodes. Returns the zxid. Needs ADMIN on
-     * {@code /zookeeper}. Errors: NO_AUTH, SESSION_EXPIRED when the session does not exist or has expired.
+     * Ends a client's session, and waits until its ephemeral znodes are deleted. That happens when the client has
+     * confirmed, or else when its lease has ended, so it can take a session timeout. The kill completes even if the
+     * wait fails or is cancelled. Returns the zxid of the kill. Needs ADMIN on {@code /zookeeper}. Errors: NO_AUTH,
+     * UPGRADE_NOT_FINISHED, SESSION_EXPIRED when the session does not exist or has expired.
      */
     CompletableFuture<Long> killSession(long sessionId);
+
+    /** Like {@link #killSession}, but does not wait. Returns whether the session still has its ephemeral znodes. */
+    CompletableFuture<Boolean> beginKillSession(long sessionId);
+
+    /**
+     * Closes a client's session and atomically deletes its ephemeral znodes, although the client may still act as the
+     * holder of its locks. Returns the zxid. Needs ADMIN on {@code /zookeeper}. Errors: NO_AUTH, SESSION_EXPIRED.
+     */
+    CompletableFuture<Long> killSessionNow(long sessionId);
 
     /**
      * Takes a backup: the whole replicated state at one zxid, including every write acknowledged before the call. The

@@ -105,6 +105,7 @@ final class SessionCodec {
             case CLIENT -> CloseReasonEntry.CLOSE_REASON_ENTRY_CLIENT;
             case EXPIRED -> CloseReasonEntry.CLOSE_REASON_ENTRY_EXPIRED;
             case KILLED -> CloseReasonEntry.CLOSE_REASON_ENTRY_KILLED;
+            case REVOKED -> CloseReasonEntry.CLOSE_REASON_ENTRY_REVOKED;
         };
         return CloseSessionEntry.newBuilder()
                 .setSessionId(close.sessionId().value())
@@ -119,6 +120,7 @@ final class SessionCodec {
             case CLOSE_REASON_ENTRY_CLIENT -> CloseReason.CLIENT;
             case CLOSE_REASON_ENTRY_EXPIRED -> CloseReason.EXPIRED;
             case CLOSE_REASON_ENTRY_KILLED -> CloseReason.KILLED;
+            case CLOSE_REASON_ENTRY_REVOKED -> CloseReason.REVOKED;
             case CLOSE_REASON_ENTRY_UNSPECIFIED, UNRECOGNIZED -> throw Strict.missing(entry, "reason");
         };
         return new CloseSession(SessionId.of(entry.getSessionId()), reason, entry.getExpectedEpoch());

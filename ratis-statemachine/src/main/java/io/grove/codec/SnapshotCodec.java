@@ -131,6 +131,7 @@ public final class SnapshotCodec {
                 .addAllLabels(SessionCodec.labels(session.terms().labels()))
                 .setEphemeralsMax(session.terms().ephemeralsMax())
                 .setTenant(session.tenant())
+                .setRevoked(session.isRevoked())
                 .build();
     }
 
@@ -149,7 +150,8 @@ public final class SnapshotCodec {
                 message.getAttachEpoch(),
                 Strict.notNegative(message, "linger_ms", message.getLingerMs()),
                 message.getLastWriteNumber(),
-                message.getTenant());
+                message.getTenant(),
+                message.getRevoked());
     }
 
     private static SnapshotItem write(CachedResultRecord message) throws FormatException {

@@ -45,6 +45,7 @@ public sealed interface SnapshotItem {
      * @param lingerMs how long its client announced it would be away, 0 if it did not
      * @param lastWriteNumber number of its last applied write
      * @param tenant the name of its tenant, empty if it has none
+     * @param isRevoked whether an administrator has revoked it
      */
     record OfSession(
             SessionId id,
@@ -52,7 +53,8 @@ public sealed interface SnapshotItem {
             long attachEpoch,
             long lingerMs,
             long lastWriteNumber,
-            String tenant)
+            String tenant,
+            boolean isRevoked)
             implements SnapshotItem {}
 
     /**

@@ -335,7 +335,7 @@ public sealed interface Command {
     }
 
     /**
-     * Closes a session and deletes its ephemerals, at one zxid.
+     * Closes a session and deletes its ephemerals, at one zxid. With {@link CloseReason#REVOKED} the session may remain.
      *
      * @param sessionId the session
      * @param reason why it is closed
@@ -343,6 +343,11 @@ public sealed interface Command {
      *     ignored otherwise
      */
     record CloseSession(SessionId sessionId, CloseReason reason, long expectedEpoch) implements FixedSize {
+        /** Whether the command needs the duty SESSIONS, because neither the client nor its silence ends the session. */
+        public boolean isKill() {
+            return reason == CloseReason.KILLED || reason == CloseReason.REVOKED;
+        }
+
         /**
          * Whether the session is killed only to free a slot for another session. A kill otherwise ignores
          * {@code expectedEpoch}, so a nonzero value marks this case.
@@ -493,7 +498,12 @@ public sealed interface Command {
         CLIENT,
         /** The leader received no heartbeat within the timeout. */
         EXPIRED,
-        /** An administrator asked for it. */
-        KILLED
+        /** An administrator asked for it, whether or not the client still has a lease. */
+        KILLED,
+        /**
+         * An administrator asked for it, and the client's lease is respected. A session that may hold a lock is only
+         * revoked: it keeps its ephemerals until it expires, or its client closes it. From feature level 3 on.
+         */
+        REVOKED
     }
 }

@@ -19,6 +19,9 @@ public final class FeatureLevel {
     /** Adds the command that replaces a session's secret. */
     public static final int SESSION_SECRETS = 3;
 
+    /** Also adds revoked sessions, and rejects a contender for a lock that would overlook an earlier contender. */
+    public static final int ONE_HOLDER = SESSION_SECRETS;
+
     /** The level that every supported release knows. A leader raises a lower level to this one by itself. */
     public static final int BASELINE = ACCESS;
 

@@ -29,7 +29,7 @@ final class AttachSessionHandler implements Handler<Command.AttachSession> {
 
     @Override
     public Result apply(Draft draft, Command.AttachSession attach) {
-        Session session = draft.sessions().find(attach.sessionId());
+        Session session = draft.sessions().findUsable(attach.sessionId());
         if (session == null) {
             return Result.Failure.of(ErrorCode.SESSION_EXPIRED, "");
         }

@@ -3,9 +3,11 @@ package io.grove.machine;
 import io.grove.access.Access;
 import io.grove.access.Denial;
 import io.grove.access.Duty;
+import io.grove.access.Tenant;
 import io.grove.command.Command;
 import io.grove.command.ErrorCode;
 import io.grove.command.Feature;
+import io.grove.command.FeatureLevel;
 import io.grove.command.Result;
 import io.grove.session.Session;
 import io.grove.tree.Caller;
@@ -15,11 +17,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Closes a session and deletes its ephemerals at the same zxid, in the order of their paths. An expiry that comes too
  * late, because the client has reattached since the leader proposed it, is rejected with SESSION_MOVED.
+ *
+ * <p>A kill that respects the client's lease only revokes a session whose ephemerals others could take over.
  */
 final class CloseSessionHandler implements Handler<Command.CloseSession> {
+    private static final Feature REVOCATION = new Feature("revoking a session", FeatureLevel.ONE_HOLDER);
+
     @Override
     public Feature feature(Command.CloseSession close) {
-        return Feature.BASIC;
+        return close.reason() == Command.CloseReason.REVOKED ? REVOCATION : Feature.BASIC;
     }
 
     @Override
@@ -39,6 +45,10 @@ final class CloseSessionHandler implements Handler<Command.CloseSession> {
         if (session == null || rejection != null) {
             return Result.Failure.of(rejection == null ? ErrorCode.SESSION_EXPIRED : rejection, "");
         }
+        if (close.reason() == Command.CloseReason.REVOKED && mayHoldLock(draft, session)) {
+            draft.replace(session, session.revoked());
+            return new Result.Done();
+        }
         for (ZnodePath ephemeral : draft.sessions().ephemerals(session.id())) {
             draft.delete(ephemeral);
         }
@@ -46,12 +56,23 @@ final class CloseSessionHandler implements Handler<Command.CloseSession> {
         return new Result.Done();
     }
 
+    /** Ephemerals in a frozen tenant do not count: it is served again, here or elsewhere, only after their leases. */
+    private static boolean mayHoldLock(Draft draft, Session session) {
+        for (ZnodePath ephemeral : draft.sessions().ephemerals(session.id())) {
+            Tenant tenant = draft.policy().tenantAt(ephemeral.value());
+            if (tenant == null || !tenant.moveState().hasLeft()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private static @Nullable ErrorCode rejection(Draft draft, Command.CloseSession close, @Nullable Session session) {
         return switch (close.reason()) {
             case CLIENT -> null;
             case EXPIRED ->
                 session != null && session.attachEpoch() != close.expectedEpoch() ? ErrorCode.SESSION_MOVED : null;
-            case KILLED -> rejectionOfKill(draft, session);
+            case KILLED, REVOKED -> rejectionOfKill(draft, session);
         };
     }
 

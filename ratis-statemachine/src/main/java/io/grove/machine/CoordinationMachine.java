@@ -31,7 +31,7 @@ import java.util.List;
  * only the first copy (APPLIED_ONCE). It checks an envelope with a session in this order:
  *
  * <ol>
- *   <li>the session is not open: {@link ErrorCode#SESSION_EXPIRED};
+ *   <li>the session is not open, or is revoked: {@link ErrorCode#SESSION_EXPIRED};
  *   <li>the epoch is not that of the session, because the client has attached elsewhere since:
  *       {@link ErrorCode#SESSION_MOVED};
  *   <li>the write number was applied before: the recorded result and its zxid, or {@link ErrorCode#DUPLICATE_WRITE} if
@@ -69,7 +69,7 @@ public final class CoordinationMachine {
         if (envelope.sessionId().isNone()) {
             return next(state, draft, batchTimeMs, envelope);
         }
-        Session session = state.sessions().find(envelope.sessionId());
+        Session session = state.sessions().findUsable(envelope.sessionId());
         if (session == null) {
             return rejected(draft, envelope, ErrorCode.SESSION_EXPIRED);
         }

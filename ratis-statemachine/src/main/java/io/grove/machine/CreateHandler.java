@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Creates a znode, and its missing ancestors if requested, as if one after the other. The checks are, in this order:
- * grant, arguments, owner, path, ACL, parent, CREATE on the parent, name, existing znode, quota.
+ * grant, arguments, owner, path, ACL, parent, CREATE on the parent, name, existing znode, quota, earlier contenders.
  */
 final class CreateHandler implements Handler<Command.Create> {
     private static final Feature FIRST_NUMBERS = new Feature("a first version or sequence number", FeatureLevel.ACCESS);
-    private static final int NUMBER_DIGITS_MIN = 10;
+    static final int NUMBER_DIGITS_MIN = 10;
 
     @Override
     public Feature feature(Command.Create create) {
@@ -102,7 +102,7 @@ final class CreateHandler implements Handler<Command.Create> {
             if (contradiction != null) {
                 return failure(contradiction);
             }
-            if (create.mode().isEphemeral() && draft.sessions().find(owner) == null) {
+            if (create.mode().isEphemeral() && draft.sessions().findUsable(owner) == null) {
                 return failure(Rejection.of(ErrorCode.SESSION_EXPIRED));
             }
             int slash = create.path().lastIndexOf('/');
@@ -185,6 +185,9 @@ final class CreateHandler implements Handler<Command.Create> {
             Rejection rejection = rejectionOfNew(path, parent, create.data());
             if (rejection == null) {
                 rejection = rejectionOfEphemeral();
+            }
+            if (rejection == null && create.mode().isSequential()) {
+                rejection = ContenderCheck.rejection(draft, path, parent);
             }
             if (rejection != null) {
                 return failure(rejection);

@@ -113,8 +113,7 @@ public record Denials(MachineState state, Access access) {
             case Command.Move _, Command.MoveTenant _ -> access.hasAdminPermission(state.tree());
             case Command.RaiseFeatureLevel _ -> access.lackingInLog(Duty.MEMBERS, state.tree()) == null;
             case Command.CloseSession close ->
-                close.reason() != Command.CloseReason.KILLED
-                        || access.lackingInLog(Duty.SESSIONS, state.tree()) == null;
+                !close.isKill() || access.lackingInLog(Duty.SESSIONS, state.tree()) == null;
             // Clients log a barrier only in place of a malformed write.
             case Command.Barrier _ -> access.caller().isSuper();
             case Command.OpenSession _, Command.AttachSession _, Command.Linger _, Command.JoinTenant _ -> true;

@@ -29,7 +29,7 @@ final class LingerHandler implements Handler<Command.Linger> {
 
     @Override
     public Result apply(Draft draft, Command.Linger linger) {
-        Session session = draft.sessions().find(linger.sessionId());
+        Session session = draft.sessions().findUsable(linger.sessionId());
         if (session == null) {
             return Result.Failure.of(ErrorCode.SESSION_EXPIRED, "");
         }

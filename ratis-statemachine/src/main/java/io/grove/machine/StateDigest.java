@@ -272,6 +272,9 @@ public final class StateDigest {
                     .labels()
                     .forEach((name, value) -> fingerprint.add(name).add(value));
         }
+        if (session.isRevoked()) {
+            fingerprint.add(1);
+        }
         return (session.tenant().isEmpty() ? fingerprint : fingerprint.add(session.tenant())).value();
     }
 

@@ -15,9 +15,17 @@ import java.util.Arrays;
  * @param lingerMs how long its client announced it would be away, in milliseconds; 0 if it did not, or has returned
  * @param window its numbered writes
  * @param tenant the name of the tenant that it belongs to, empty if there is none
+ * @param isRevoked whether an administrator has killed it. It can no longer be used or renewed, and only keeps its
+ *     ephemerals while its client may still have a lease
  */
 public record Session(
-        SessionId id, Command.OpenSession terms, long attachEpoch, long lingerMs, WriteWindow window, String tenant) {
+        SessionId id,
+        Command.OpenSession terms,
+        long attachEpoch,
+        long lingerMs,
+        WriteWindow window,
+        String tenant,
+        boolean isRevoked) {
     /** Rejects a negative {@code lingerMs} with {@link IllegalArgumentException}. */
     public Session {
         if (lingerMs < 0) {
@@ -25,9 +33,9 @@ public record Session(
         }
     }
 
-    /** A session without a tenant. */
+    /** A session that has no tenant, and is not revoked. */
     public Session(SessionId id, Command.OpenSession terms, long attachEpoch, long lingerMs, WriteWindow window) {
-        this(id, terms, attachEpoch, lingerMs, window, "");
+        this(id, terms, attachEpoch, lingerMs, window, "", false);
     }
 
     /** A new session. */
@@ -42,7 +50,11 @@ public record Session(
 
     /** The leader closes the session after this time without a heartbeat, in milliseconds. */
     public long expiryTimeoutMs() {
-        return lingerMs == 0 ? timeoutMs() : lingerMs;
+        if (lingerMs == 0) {
+            return timeoutMs();
+        }
+        // No lease is longer than the timeout, and a revoked session waits for nothing else.
+        return isRevoked ? Math.min(timeoutMs(), lingerMs) : lingerMs;
     }
 
     /** How many ephemerals it may own, 0 for any number. */
@@ -80,19 +92,19 @@ public record Session(
      * rejected.
      */
     public Session attached() {
-        return new Session(id, terms, attachEpoch + 1, 0, window, tenant);
+        return new Session(id, terms, attachEpoch + 1, 0, window, tenant, isRevoked);
     }
 
     /** This session with another secret. */
     public Session withSecretHash(byte[] hash) {
         Command.OpenSession changed =
                 new Command.OpenSession(timeoutMs(), hash, clientName(), terms.labels(), ephemeralsMax(), isInternal());
-        return new Session(id, changed, attachEpoch, lingerMs, window, tenant);
+        return new Session(id, changed, attachEpoch, lingerMs, window, tenant, isRevoked);
     }
 
     /** This session with a new record of its applied writes. */
     public Session withWindow(WriteWindow windowAfter) {
-        return new Session(id, terms, attachEpoch, lingerMs, windowAfter, tenant);
+        return new Session(id, terms, attachEpoch, lingerMs, windowAfter, tenant, isRevoked);
     }
 
     /**
@@ -100,11 +112,16 @@ public record Session(
      * is an expiry that was proposed earlier.
      */
     public Session lingering(long lingerMsAfter) {
-        return new Session(id, terms, attachEpoch + 1, lingerMsAfter, window, tenant);
+        return new Session(id, terms, attachEpoch + 1, lingerMsAfter, window, tenant, isRevoked);
     }
 
     /** This session with another tenant, or without one if the name is empty. */
     public Session withTenant(String name) {
-        return new Session(id, terms, attachEpoch, lingerMs, window, name);
+        return new Session(id, terms, attachEpoch, lingerMs, window, name, isRevoked);
+    }
+
+    /** This session after an administrator has revoked it. */
+    public Session revoked() {
+        return new Session(id, terms, attachEpoch, lingerMs, window, tenant, true);
     }
 }

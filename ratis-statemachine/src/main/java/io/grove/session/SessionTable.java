@@ -66,6 +66,12 @@ public final class SessionTable implements Iterable<Session> {
         return sessions.get(id);
     }
 
+    /** The session of that id if its client may use it; null if it is closed or revoked. */
+    public @Nullable Session findUsable(SessionId id) {
+        Session session = find(id);
+        return session == null || session.isRevoked() ? null : session;
+    }
+
     /** Whether a session is open, and has applied the write with this number. No write has the number 0. */
     public boolean hasApplied(SessionId id, long writeNumber) {
         Session session = writeNumber > 0 ? find(id) : null;

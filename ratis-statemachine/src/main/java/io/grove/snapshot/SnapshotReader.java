@@ -211,7 +211,8 @@ public final class SnapshotReader {
                     session.attachEpoch(),
                     session.lingerMs(),
                     window,
-                    session.tenant()));
+                    session.tenant(),
+                    session.isRevoked()));
         }
     }
 

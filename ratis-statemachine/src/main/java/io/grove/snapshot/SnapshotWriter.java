@@ -61,7 +61,8 @@ public final class SnapshotWriter {
                     session.attachEpoch(),
                     session.lingerMs(),
                     session.lastWriteNumber(),
-                    session.tenant()));
+                    session.tenant(),
+                    session.isRevoked()));
             long number = session.window().firstNumber();
             for (RecordedWrite recorded : session.window().recorded().toList()) {
                 write(new SnapshotItem.OfWrite(number++, recorded.zxid(), recorded.result()));

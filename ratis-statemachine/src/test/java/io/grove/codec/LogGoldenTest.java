@@ -36,6 +36,7 @@ final class LogGoldenTest {
         return List.of(
                 "log-v1",
                 "log-v1-feature-level",
+                "log-v1-revocation",
                 "log-v1-access",
                 "log-v1-move",
                 "log-v1-move-tenant",
@@ -54,6 +55,14 @@ final class LogGoldenTest {
         writeIfMissing("log-v1-move", Command.Move.class);
         writeIfMissing("log-v1-move-tenant", Command.MoveTenant.class);
         writeIfMissing("log-v1-session-secret", Command.ReplaceSessionSecret.class);
+        Batch revocations = new Batch(
+                1_750_000_000_123L,
+                Samples.envelopes().stream()
+                        .filter(envelope -> envelope.command() instanceof Command.CloseSession close
+                                && close.reason() == Command.CloseReason.REVOKED)
+                        .toList());
+        Goldens.writeIfMissing("log-v1-revocation", LogCodec.encode(revocations), Described.text(revocations));
+
         Batch first = new Batch(
                 1_750_000_000_123L,
                 Samples.envelopes().stream()

@@ -140,9 +140,10 @@ final class RandomScript {
     }
 
     private String close(Gen gen) {
-        return switch (gen.below(4)) {
+        return switch (gen.below(6)) {
             case 0 -> "close " + session(gen) + sender(gen);
             case 1 -> "kill " + session(gen) + sender(gen);
+            case 2, 3 -> "revoke " + session(gen) + sender(gen);
             default -> "expire " + session(gen) + (gen.oneIn(3) ? " epoch=" + gen.below(4) : "");
         };
     }

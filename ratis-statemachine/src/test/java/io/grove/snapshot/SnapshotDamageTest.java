@@ -246,7 +246,8 @@ final class SnapshotDamageTest {
     }
 
     private static SnapshotItem session(long id) {
-        return new SnapshotItem.OfSession(new SessionId(id), new OpenSession(1, new byte[0], "", false), 1, 0, 0, "");
+        return new SnapshotItem.OfSession(
+                new SessionId(id), new OpenSession(1, new byte[0], "", false), 1, 0, 0, "", false);
     }
 
     @SuppressWarnings("ReferenceEquality") // Only this one item is left out.

@@ -56,6 +56,7 @@ public final class ReferenceModel {
         final Command.OpenSession terms;
         long epoch = 1;
         long lingerMs;
+        boolean isRevoked;
         long lastNumber;
         final Map<Long, Outcome> outcomes = new HashMap<>();
 
@@ -111,7 +112,7 @@ public final class ReferenceModel {
             return new Outcome(zxid, attempt(envelope.command()), changes);
         }
         OpenedSession session = sessions.get(envelope.sessionId());
-        if (session == null) {
+        if (session == null || session.isRevoked) {
             return rejected(ErrorCode.SESSION_EXPIRED);
         }
         if (session.epoch != envelope.attachEpoch()) {
@@ -260,7 +261,7 @@ public final class ReferenceModel {
         require(create.first().isNone() || featureLevel > 1, ErrorCode.BAD_ARGUMENTS, named);
         require(create.first().sequence() == 0 || !mode.isEphemeral(), ErrorCode.BAD_ARGUMENTS, named);
         require(!mode.isSequential() || create.ifExists() == IfExists.FAIL, ErrorCode.BAD_ARGUMENTS, named);
-        require(!mode.isEphemeral() || sessions.containsKey(create.owner()), ErrorCode.SESSION_EXPIRED, named);
+        require(!mode.isEphemeral() || isUsable(create.owner()), ErrorCode.SESSION_EXPIRED, named);
         require(named.contains("/") && !named.contains("\0"), ErrorCode.BAD_ARGUMENTS, named);
         Acl acl = ReferenceAccess.stored(create.acl(), caller);
         if (acl == null) {
@@ -412,6 +413,7 @@ public final class ReferenceModel {
      */
     private Result attach(Command.AttachSession attach) throws Rejected {
         OpenedSession session = open(attach.sessionId());
+        require(!session.isRevoked, ErrorCode.SESSION_EXPIRED, "");
         boolean isSecret = Arrays.equals(session.terms.secretHash(), attach.secretHash());
         require(isSecret, ErrorCode.WRONG_SECRET, "");
         session.epoch++;
@@ -422,6 +424,7 @@ public final class ReferenceModel {
 
     private Result linger(Command.Linger linger) throws Rejected {
         OpenedSession session = open(linger.sessionId());
+        require(!session.isRevoked, ErrorCode.SESSION_EXPIRED, "");
         require(session.epoch == linger.expectedEpoch(), ErrorCode.SESSION_MOVED, "");
         session.epoch++;
         session.lingerMs = linger.lingerMs();
@@ -430,15 +433,26 @@ public final class ReferenceModel {
 
     /** A kill needs ADMIN and spares internal sessions; an expiry is void if the client has attached since. */
     private Result close(Command.CloseSession close) throws Rejected {
-        boolean isKill = close.reason() == Command.CloseReason.KILLED;
+        boolean respectsLease = close.reason() == Command.CloseReason.REVOKED;
+        require(!respectsLease || featureLevel > 2, ErrorCode.BAD_ARGUMENTS, "");
+        boolean isKill = respectsLease || close.reason() == Command.CloseReason.KILLED;
         require(!isKill || may(Permission.ADMIN, "/zookeeper"), ErrorCode.NO_AUTH, "");
         OpenedSession session = open(close.sessionId());
         require(!isKill || !session.terms.internal(), ErrorCode.SESSION_EXPIRED, "");
         boolean isLate = close.reason() == Command.CloseReason.EXPIRED && close.expectedEpoch() != session.epoch;
         require(!isLate, ErrorCode.SESSION_MOVED, "");
-        owned(close.sessionId()).forEach(this::remove);
-        sessions.remove(close.sessionId());
+        if (respectsLease && !owned(close.sessionId()).isEmpty()) {
+            session.isRevoked = true;
+        } else {
+            owned(close.sessionId()).forEach(this::remove);
+            sessions.remove(close.sessionId());
+        }
         return new Result.Done();
+    }
+
+    private boolean isUsable(SessionId id) {
+        OpenedSession session = sessions.get(id);
+        return session != null && !session.isRevoked;
     }
 
     /**

@@ -47,6 +47,7 @@ final class ScenarioCommands {
                         secret(Objects.requireNonNullElse(line.setting("secret"), line.word(1))));
             case "close" -> new Command.CloseSession(session(line.word(1)), CloseReason.CLIENT, 0);
             case "kill" -> new Command.CloseSession(session(line.word(1)), CloseReason.KILLED, 0);
+            case "revoke" -> new Command.CloseSession(session(line.word(1)), CloseReason.REVOKED, 0);
             case "expire" ->
                 new Command.CloseSession(session(line.word(1)), CloseReason.EXPIRED, expectedEpoch(line, state));
             case "linger" ->

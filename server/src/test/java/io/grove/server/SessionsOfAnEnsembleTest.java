@@ -307,7 +307,7 @@ class SessionsOfAnEnsembleTest {
     }
 
     private static KillSessionRequest kill(long id) {
-        return KillSessionRequest.newBuilder().setSessionId(id).build();
+        return KillSessionRequest.newBuilder().setSessionId(id).setNow(true).build();
     }
 
     private static SetAclRequest zookeeperFor(String scheme, String id) {

@@ -1,5 +1,6 @@
 package io.grove.client.internal;
 
+import io.grove.api.v1.CloseSessionRequest;
 import io.grove.api.v1.ConnectRequest;
 import io.grove.api.v1.ConnectResponse;
 import io.grove.api.v1.SessionCredential;
@@ -15,6 +16,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +42,19 @@ final class GrpcDialer implements Dialer {
     @Override
     public Permit permit(long mostMs, Runnable begin) {
         return SharedThreads.OF_PROCESS.dialLimiter().take(loop, mostMs, begin);
+    }
+
+    @Override
+    public void closeSession(MemberAddress member, SessionCredential session, long limitMs, Runnable done) {
+        ManagedChannel channel = channels.forStreamTo(member, loop, bytes -> {});
+        Runnable end = () -> {
+            channel.shutdownNow();
+            done.run();
+        };
+        UnaryCall.stub(SessionServiceGrpc.newStub(channel), loop, TimeUnit.MILLISECONDS.toNanos(limitMs))
+                .closeSession(
+                        CloseSessionRequest.newBuilder().setSession(session).build(),
+                        UnaryCall.observer(closed -> end.run(), failure -> end.run()));
     }
 
     private final class GrpcStream implements MemberStream, ClientResponseObserver<ConnectRequest, ConnectResponse> {

@@ -109,13 +109,26 @@ final class UnaryAdmin implements GroveAdmin {
 
     @Override
     public CompletableFuture<Long> killSession(long sessionId) {
-        KillSessionRequest request =
-                KillSessionRequest.newBuilder().setSessionId(sessionId).build();
-        return this.<KillSessionResponse, Long>ask(
-                "kill_session",
-                request.getSerializedSize(),
-                (stub, out) -> stub.killSession(request, out),
-                response -> response.getHeader().getWriteZxid());
+        return KillWait.untilClosed(() -> kill(sessionId, false, response -> response));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> beginKillSession(long sessionId) {
+        return kill(sessionId, false, KillSessionResponse::getPending);
+    }
+
+    @Override
+    public CompletableFuture<Long> killSessionNow(long sessionId) {
+        return kill(sessionId, true, response -> response.getHeader().getWriteZxid());
+    }
+
+    private <T> CompletableFuture<T> kill(long sessionId, boolean isNow, Function<KillSessionResponse, T> mapping) {
+        KillSessionRequest request = KillSessionRequest.newBuilder()
+                .setSessionId(sessionId)
+                .setNow(isNow)
+                .build();
+        return this.<KillSessionResponse, T>ask(
+                "kill_session", request.getSerializedSize(), (stub, out) -> stub.killSession(request, out), mapping);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
 import io.grove.client.SessionEvent;
 import io.grove.client.SessionState;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -130,7 +131,8 @@ public final class LastingClient implements AutoCloseable {
             due = List.copyOf(setUps); // Callbacks added from now on run with the new client anyway.
         }
         retries.succeeded();
-        var _ = expired.closeAsync();
+        // Closing would confirm a kill, and pass the session's locks on although the application may still be working.
+        var _ = expired.leave(Duration.ZERO);
         due.forEach(setUp -> ApplicationCode.run(() -> setUp.accept(next)));
         follow(next);
         var unusedConnected = next.connected().whenComplete((session, failure) -> {

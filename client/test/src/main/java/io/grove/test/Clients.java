@@ -52,7 +52,7 @@ final class Clients {
         SessionInfo session =
                 client.session().orElseThrow(() -> new IllegalArgumentException("the client has no session yet"));
         try (GroveAdmin admin = Grove.admin(asSuperuser())) {
-            admin.killSession(session.id()).join();
+            admin.killSessionNow(session.id()).join();
         }
     }
 

@@ -101,7 +101,10 @@ public record ChangeRecords(String member) {
                 yield client.isService() ? List.of() : records(applied, client, operation, List.of(), detail);
             }
             case Command.OpenSession _, Command.AttachSession _ -> withChangedPaths(applied, client, operation, "");
-            case Command.CloseSession close -> withChangedPaths(applied, client, operation, detail(before, close));
+            case Command.CloseSession close ->
+                isRepeatedKill(before, applied, close)
+                        ? List.of()
+                        : withChangedPaths(applied, client, operation, detail(before, close));
             case Command.Linger linger ->
                 withChangedPaths(applied, client, operation, "kept for " + linger.lingerMs() + " ms");
             case Command.Reap reap -> withChangedPaths(applied, client, operation, detail(before, reap));
@@ -194,7 +197,7 @@ public record ChangeRecords(String member) {
         if (command instanceof Command.CloseSession close) {
             return switch (close.reason()) {
                 case CLIENT -> Operation.CLOSE_SESSION.label();
-                case KILLED -> Operation.KILL_SESSION.label();
+                case KILLED, REVOKED -> Operation.KILL_SESSION.label();
                 case EXPIRED -> AuditRecord.EXPIRE_SESSION;
             };
         }
@@ -203,8 +206,16 @@ public record ChangeRecords(String member) {
                 : Operation.of(command).label();
     }
 
+    /** An administrator repeats a kill while it waits for the session's lease. That changes nothing. */
+    private static boolean isRepeatedKill(MachineState before, Applied applied, Command.CloseSession close) {
+        Session session = before.sessions().find(close.sessionId());
+        return session != null
+                && session.isRevoked()
+                && applied.next().sessions().find(session.id()) != null;
+    }
+
     private static String detail(MachineState before, Command.CloseSession close) {
-        if (close.reason() != Command.CloseReason.KILLED) {
+        if (!close.isKill()) {
             return "";
         }
         Session session = before.sessions().find(close.sessionId());
@@ -247,8 +258,7 @@ public record ChangeRecords(String member) {
             case Command.AttachSession attach -> attach.sessionId();
             case Command.ReplaceSessionSecret replace -> replace.sessionId();
             case Command.Linger linger -> linger.sessionId();
-            case Command.CloseSession close ->
-                close.reason() == Command.CloseReason.KILLED ? SessionId.NONE : close.sessionId();
+            case Command.CloseSession close -> close.isKill() ? SessionId.NONE : close.sessionId();
             case Command.Create create -> create.owner().isNone() ? sender : create.owner();
             case Command.Delete _, Command.DeleteTree _, Command.SetData _, Command.Add _, Command.SetAcl _ -> sender;
             case Command.SetQuota _, Command.Multi _, Command.Check _, Command.CheckNotExists _ -> sender;

@@ -31,6 +31,8 @@ import org.slf4j.LoggerFactory;
  * <p>A lingering session (one kept for another client to attach) has the time that its client requested, instead of its
  * timeout.
  *
+ * <p>A revoked session is not renewed, so it expires when the last lease that its client can have is over.
+ *
  * <p>A new leader gives every session its full timeout. At most two tick intervals are counted from one tick to the
  * next: while the leader itself was paused (garbage collection, a suspended machine, a slow disk) it could not receive
  * heartbeats, so that time does not count against sessions. During a {@link ReconnectStorm} it waits a while for
@@ -97,7 +99,7 @@ public final class SessionExpirer {
         lastStepNanos = ticker.nanos();
         for (Session session : sessions) {
             Lease lease = new Lease(session, countedMs);
-            lease.deadlineMs = Math.max(lease.deadlineMs, graceMs);
+            lease.deadlineMs = Math.max(lease.deadlineMs, lease.isRevoked ? 0 : graceMs);
             leases.put(session.id(), lease);
         }
     }
@@ -119,7 +121,7 @@ public final class SessionExpirer {
         Set<SessionId> rejected = new HashSet<>();
         for (SessionId id : alive) {
             Lease lease = leases.get(id);
-            if (lease == null || lease.ticksOverdue > 0) {
+            if (lease == null || lease.isRevoked || lease.ticksOverdue > 0) {
                 rejected.add(id);
             } else {
                 lease.renewedMs = countedMs;
@@ -129,7 +131,7 @@ public final class SessionExpirer {
         return Optional.of(new Renewed(term, rejected));
     }
 
-    /** Tracks the sessions that an applied command opens, attaches, sets to linger or closes. */
+    /** Tracks the sessions that an applied command opens, attaches, sets to linger, revokes or closes. */
     public synchronized void applied(Applied applied) {
         // Ignore a late duplicate of a command: it only repeats the original's result, and does not count as a
         // heartbeat.
@@ -146,9 +148,11 @@ public final class SessionExpirer {
             follow(applied.next().sessions().find(linger.sessionId()));
         } else if (applied.envelope().command() instanceof Command.CloseSession close
                 && applied.result() instanceof Result.Done) {
-            Lease ended = leases.remove(close.sessionId());
-            if (ended != null && ended.isOfMember) {
-                memberLostUntilMs = countedMs + stormGraceMs;
+            Session revoked = applied.next().sessions().find(close.sessionId());
+            if (revoked == null) {
+                forget(close.sessionId());
+            } else {
+                stopRenewing(revoked);
             }
             storm.closed(close.sessionId());
         } else if (applied.isMove() && applied.next().move().isFinished()) {
@@ -157,6 +161,21 @@ public final class SessionExpirer {
                     follow(session);
                 }
             }
+        }
+    }
+
+    private void forget(SessionId closed) {
+        Lease ended = leases.remove(closed);
+        if (ended != null && ended.isOfMember) {
+            memberLostUntilMs = countedMs + stormGraceMs;
+        }
+    }
+
+    private void stopRenewing(Session revoked) {
+        Lease lease = leases.get(revoked.id());
+        if (lease != null) {
+            lease.isRevoked = true;
+            lease.deadlineMs = Math.min(lease.deadlineMs, lease.renewedMs + revoked.expiryTimeoutMs());
         }
     }
 
@@ -192,7 +211,8 @@ public final class SessionExpirer {
         List<Command.CloseSession> overdue = new ArrayList<>();
         leases.forEach((id, lease) -> {
             // A proposal may get lost, so it is repeated until the session is gone.
-            boolean isOverdue = lease.ticksOverdue > 0 || countedMs > lease.deadlineMs + graceMs;
+            boolean isOverdue =
+                    lease.ticksOverdue > 0 || countedMs > lease.deadlineMs + (lease.isRevoked ? 0 : graceMs);
             if (isOverdue && Repetition.isDue(lease.ticksOverdue++)) {
                 overdue.add(new Command.CloseSession(id, Command.CloseReason.EXPIRED, lease.attachEpoch));
             }
@@ -232,6 +252,7 @@ public final class SessionExpirer {
         final long timeoutMs;
         final long attachEpoch;
         final boolean isOfMember;
+        boolean isRevoked;
         long renewedMs;
         long deadlineMs;
         int ticksOverdue;
@@ -240,6 +261,7 @@ public final class SessionExpirer {
             timeoutMs = session.expiryTimeoutMs();
             attachEpoch = session.attachEpoch();
             isOfMember = session.isInternal();
+            isRevoked = session.isRevoked();
             renewedMs = nowMs;
             deadlineMs = nowMs + timeoutMs;
         }

@@ -171,7 +171,7 @@ public final class LockCall extends WaitingCall {
         MachineState state = context.core().state();
         OwnContender own =
                 contender(state, candidate -> candidate.token() == token).orElse(null);
-        if (own == null) {
+        if (own == null || state.sessions().findUsable(claim.session().sessionId()) == null) {
             finish(state.zxid(), gone(state, "was deleted"));
             return;
         }
@@ -232,7 +232,7 @@ public final class LockCall extends WaitingCall {
 
     private Reply.Rejection gone(MachineState state, String how) {
         SessionId session = claim.session().sessionId();
-        return state.sessions().find(session) == null
+        return state.sessions().findUsable(session) == null
                 ? Reply.Rejection.of(Result.Failure.of(ErrorCode.SESSION_EXPIRED, ""))
                 : new Reply.Rejection(
                         RejectionReason.NO_NODE,

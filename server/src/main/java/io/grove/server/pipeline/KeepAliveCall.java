@@ -43,12 +43,12 @@ final class KeepAliveCall implements Renewal {
 
     @Override
     public boolean isOver() {
-        return state.current().sessions().find(sessionId) == null;
+        return state.current().sessions().findUsable(sessionId) == null;
     }
 
     @Override
     public void confirmed(int heartbeats) {
-        Session session = state.current().sessions().find(sessionId);
+        Session session = state.current().sessions().findUsable(sessionId);
         // A session that is kept for another client to attach has a second timeout. Report the shorter one, because the
         // attach may happen at any time.
         complete(

@@ -51,8 +51,7 @@ record OperatorGate(Optional<Identity> firstAdministrator) {
                 namingDenial(state, caller, "copying ZooKeeper's restricted ACL of " + SystemPaths.ZOOKEEPER);
             // Any edit can give power later: a user's secret counts as soon as a role or an ACL names that user.
             case Command.ChangeAccess _, Command.MoveTenant _ -> namingDenial(state, caller, "changing the policy");
-            case Command.CloseSession close
-            when close.reason() == Command.CloseReason.KILLED -> dutyDenial(state, caller, Duty.SESSIONS);
+            case Command.CloseSession close when close.isKill() -> dutyDenial(state, caller, Duty.SESSIONS);
             case Command.RaiseFeatureLevel _ -> dutyDenial(state, caller, Duty.MEMBERS);
             default -> null;
         };
@@ -63,7 +62,7 @@ record OperatorGate(Optional<Identity> firstAdministrator) {
     static boolean needsCurrentState(Caller caller, Command command) {
         return switch (command) {
             case Command.SetQuota _, Command.RaiseFeatureLevel _ -> !caller.isSuper();
-            case Command.CloseSession close -> close.reason() == Command.CloseReason.KILLED && !caller.isSuper();
+            case Command.CloseSession close -> close.isKill() && !caller.isSuper();
             default -> false;
         };
     }

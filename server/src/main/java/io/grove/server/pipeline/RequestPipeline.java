@@ -330,12 +330,15 @@ public final class RequestPipeline {
     }
 
     /**
-     * Closes any client session, for an administrator; responds with {@link Reply.SessionClosed}. Completes like
+     * Kills any client session, for an administrator; responds with {@link Reply.SessionClosed}. Completes like
      * {@link #submitUnary}.
+     *
+     * @param isNow whether to close the session even if its client may have a lease; otherwise it is then only revoked
      */
-    public CompletableFuture<ServerResponse> killSession(SessionId sessionId, Caller caller, long timeoutMs) {
+    public CompletableFuture<ServerResponse> killSession(
+            SessionId sessionId, boolean isNow, Caller caller, long timeoutMs) {
         reports.checkDuty(state.current(), caller, SessionId.NONE, Duty.SESSIONS, Operation.KILL_SESSION);
-        return unaryCalls.killSession(sessionId, new UnaryClient(caller), timeoutMs);
+        return unaryCalls.killSession(sessionId, isNow, new UnaryClient(caller), timeoutMs);
     }
 
     /**

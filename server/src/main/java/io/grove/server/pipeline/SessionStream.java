@@ -183,7 +183,7 @@ public final class SessionStream {
             return;
         }
         MachineState root = applied.next();
-        Session session = root.sessions().find(attached.sessionId());
+        Session session = root.sessions().findUsable(attached.sessionId());
         if (session == null || session.attachEpoch() != attached.attachEpoch()) {
             // The session is already closed or attached elsewhere. This happens only if the command was resent, and was
             // first applied long ago.

@@ -182,21 +182,26 @@ final class UnaryCalls {
 
     CompletableFuture<ServerResponse> closeSession(Credential credential, UnaryClient client, long timeoutMs) {
         Command close = new Command.CloseSession(credential.sessionId(), Command.CloseReason.CLIENT, 0);
-        return steps.verified(
+        return steps.verifiedEvenIfRevoked(
                 credential,
                 steps.ordinary(client, SMALL_REQUEST_BYTES),
                 timeoutMs,
                 () -> proposals.propose(writes.internal(), client, close, timeoutMs, UnaryCalls::closed));
     }
 
-    CompletableFuture<ServerResponse> killSession(SessionId sessionId, UnaryClient client, long timeoutMs) {
+    CompletableFuture<ServerResponse> killSession(
+            SessionId sessionId, boolean isNow, UnaryClient client, long timeoutMs) {
         // Only sessions that were migrated from ZooKeeper have a negative id.
         if (sessionId.value() < 0 && !state.current().move().isFinished()) {
             String why = "session_id is negative; only moved sessions have such ids";
             return steps.completedWith(heartbeats.contact().ifCurrent(Reply.Rejection.badArguments(why)));
         }
-        Command kill = new Command.CloseSession(sessionId, Command.CloseReason.KILLED, 0);
-        return proposals.propose(writes.internal(), client, kill, timeoutMs, UnaryCalls::closed);
+        if (isNow) {
+            Command kill = new Command.CloseSession(sessionId, Command.CloseReason.KILLED, 0);
+            return proposals.propose(writes.internal(), client, kill, timeoutMs, UnaryCalls::closed);
+        }
+        Command revoke = new Command.CloseSession(sessionId, Command.CloseReason.REVOKED, 0);
+        return atFeatureLevel(revoke, "killing a session without `--now`", client, timeoutMs, UnaryCalls::closed);
     }
 
     CompletableFuture<ServerResponse> raiseFeatureLevel(int level, UnaryClient client, long timeoutMs) {
@@ -218,6 +223,11 @@ final class UnaryCalls {
      * not read it in the log.
      */
     CompletableFuture<ServerResponse> atFeatureLevel(Command change, String what, UnaryClient client, long timeoutMs) {
+        return atFeatureLevel(change, what, client, timeoutMs, Reply::of);
+    }
+
+    private CompletableFuture<ServerResponse> atFeatureLevel(
+            Command change, String what, UnaryClient client, long timeoutMs, Function<Applied, Reply> replyTo) {
         int level = Dispatch.feature(change).level();
         return steps.afterCheck(
                 steps.ordinary(client, change.encodedBytesMax()),
@@ -228,7 +238,7 @@ final class UnaryCalls {
                                 root.zxid(),
                                 RejectionReason.UPGRADE_NOT_FINISHED,
                                 FeatureLevel.notReached(what, level)),
-                () -> proposals.propose(writes.internal(), client, change, timeoutMs, Reply::of));
+                () -> proposals.propose(writes.internal(), client, change, timeoutMs, replyTo));
     }
 
     private static Reply closed(Applied applied) {

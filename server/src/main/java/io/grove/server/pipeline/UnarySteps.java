@@ -40,11 +40,23 @@ final class UnarySteps {
         this.scheduler = scheduler;
     }
 
+    /** Continues if the credential is valid, and its session is not revoked. */
+    CompletableFuture<ServerResponse> verified(
+            Credential credential,
+            Capacity capacity,
+            long timeoutMs,
+            Supplier<CompletableFuture<ServerResponse>> then) {
+        return verifiedEvenIfRevoked(credential, capacity, timeoutMs, () -> {
+            boolean isUsable = state.current().sessions().findUsable(credential.sessionId()) != null;
+            return isUsable ? then.get() : completedWith(KeepAliveCall.expired(credential.sessionId()));
+        });
+    }
+
     /**
      * Continues if the credential is valid. An unknown session may be too new for this member, so it is checked again
      * with a linearizable read.
      */
-    CompletableFuture<ServerResponse> verified(
+    CompletableFuture<ServerResponse> verifiedEvenIfRevoked(
             Credential credential,
             Capacity capacity,
             long timeoutMs,

@@ -258,7 +258,7 @@ public sealed interface Reply {
     /** The events that a poll has found, in order. They are complete up to the zxid of the response. */
     record Polled(List<WatchEvent> events) implements Reply {}
 
-    /** A session was closed by a unary call. */
+    /** A session was closed or revoked by a unary call. */
     record SessionClosed() implements Reply {}
 
     /**

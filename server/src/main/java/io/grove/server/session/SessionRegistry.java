@@ -16,7 +16,7 @@ import java.util.function.ObjLongConsumer;
 
 /**
  * The sessions that are attached at this member, each with one connection. A connection ends only because of the log:
- * the session was closed or has expired (EXPIRE_ONLY_BY_LOG), or was attached by another stream, as its epoch shows.
+ * the session was closed, was revoked or has expired (EXPIRE_ONLY_BY_LOG), or was attached by another stream, as its epoch shows.
  * Guarded by the state lock, unless a method says otherwise.
  */
 public final class SessionRegistry {
@@ -83,7 +83,7 @@ public final class SessionRegistry {
     /** The state was replaced. */
     public void restored(MachineState state) {
         for (SessionConnection connection : List.copyOf(connections.values())) {
-            Session session = state.sessions().find(connection.sessionId());
+            Session session = state.sessions().findUsable(connection.sessionId());
             if (session == null) {
                 remove(connection);
                 connection.sessionGone(state.zxid());

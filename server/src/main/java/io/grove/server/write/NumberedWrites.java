@@ -133,7 +133,7 @@ public final class NumberedWrites implements AppliedObserver {
 
     private void send(Write write) {
         MachineState root = state.current();
-        Session session = root.sessions().find(write.session);
+        Session session = root.sessions().findUsable(write.session);
         if (session == null) {
             completeAll(write.session, root, null);
             return;
@@ -211,7 +211,7 @@ public final class NumberedWrites implements AppliedObserver {
      * the command being applied.
      */
     private boolean complete(Write write, MachineState root, @Nullable Applied current) {
-        Session session = root.sessions().find(write.session);
+        Session session = root.sessions().findUsable(write.session);
         if (session != null && write.number > session.lastWriteNumber()) {
             return false;
         }

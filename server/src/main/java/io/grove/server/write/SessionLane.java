@@ -350,7 +350,7 @@ public final class SessionLane {
     }
 
     private boolean isOurs(MachineState root) {
-        Session session = root.sessions().find(sessionId);
+        Session session = root.sessions().findUsable(sessionId);
         return session != null && session.attachEpoch() == attachEpoch;
     }
 

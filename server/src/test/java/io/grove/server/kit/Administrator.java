@@ -61,8 +61,10 @@ final class Administrator {
 
     /** Closes the session of another client and returns the zxid; throws {@link Rejected}. */
     long kill(long sessionId) {
-        return rejecting(() -> sessions.killSession(
-                        KillSessionRequest.newBuilder().setSessionId(sessionId).build()))
+        return rejecting(() -> sessions.killSession(KillSessionRequest.newBuilder()
+                        .setSessionId(sessionId)
+                        .setNow(true)
+                        .build()))
                 .getHeader()
                 .getWriteZxid();
     }

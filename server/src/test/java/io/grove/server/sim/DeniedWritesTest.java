@@ -279,8 +279,8 @@ class DeniedWritesTest {
                 .repeat(
                         () -> {
                             var write = unary(Caller.ANONYMOUS, set("/b"));
-                            var kill =
-                                    pipeline().killSession(other.credential.sessionId(), Caller.ANONYMOUS, TIMEOUT_MS);
+                            var kill = pipeline()
+                                    .killSession(other.credential.sessionId(), true, Caller.ANONYMOUS, TIMEOUT_MS);
                             assertThat(List.of(write, kill)).noneMatch(CompletableFuture::isCompletedExceptionally);
                         },
                         10);

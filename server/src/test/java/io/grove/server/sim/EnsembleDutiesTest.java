@@ -204,7 +204,7 @@ class EnsembleDutiesTest {
     }
 
     private ServerResponse kill(SessionId session, Caller caller) {
-        return done(ensemble.cores.get(2).pipeline().killSession(session, caller, WAIT_MS));
+        return done(ensemble.cores.get(2).pipeline().killSession(session, true, caller, WAIT_MS));
     }
 
     private void write(Command command) {

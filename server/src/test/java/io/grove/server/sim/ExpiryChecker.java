@@ -10,8 +10,10 @@ import io.grove.replication.MemberId;
 import io.grove.session.Session;
 import io.grove.tree.SessionId;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeSet;
 
 /**
@@ -38,6 +40,7 @@ final class ExpiryChecker {
 
     private final Map<SessionId, NavigableSet<Long>> activityTimesMs = new HashMap<>();
     private final Map<SessionId, Long> lastFrameMs = new HashMap<>();
+    private final Set<SessionId> revoked = new HashSet<>();
     private int expiries;
 
     ExpiryChecker(SimTime time, SimulatedLog log) {
@@ -51,7 +54,7 @@ final class ExpiryChecker {
 
     /** Records that a heartbeat reached a member, directly or in another member's report. */
     void seen(SessionId session, MemberId at) {
-        if (log.leads(at)) {
+        if (log.leads(at) && !revoked.contains(session)) {
             note(activityTimesMs, session, time.nowMs());
         }
     }
@@ -101,6 +104,11 @@ final class ExpiryChecker {
             if (session != null && applied.next().sessions().find(close.sessionId()) == null) {
                 expired(session);
             }
+        }
+        if (command instanceof Command.CloseSession close
+                && close.isKill()
+                && applied.result() instanceof Result.Done) {
+            revoked.add(close.sessionId());
         }
         if (applied.result() instanceof Result.SessionAttached attached) {
             note(activityTimesMs, attached.sessionId(), time.nowMs());

@@ -105,7 +105,7 @@ final class SimUnaryCaller {
         });
         if (!sessions.isEmpty()) {
             SessionId victim = sessions.get(ensemble.random.nextInt(sessions.size()));
-            call(pipeline -> pipeline.killSession(victim, Caller.ANONYMOUS, WAIT_MS), response -> {
+            call(pipeline -> pipeline.killSession(victim, true, Caller.ANONYMOUS, WAIT_MS), response -> {
                 if (!response.isRejected()) {
                     assertThat(ensemble.oracle.state().sessions().find(victim))
                             .as("KILLED_IS_GONE")

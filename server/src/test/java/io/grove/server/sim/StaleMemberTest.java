@@ -228,7 +228,7 @@ class StaleMemberTest {
         RequestPipeline pipeline = stale.core().pipeline();
         Command limit = new Command.SetQuota(CLOSED, Quota.NONE);
 
-        var killed = pipeline.killSession(new SessionId(1L << 40), Caller.ANONYMOUS, 2_000);
+        var killed = pipeline.killSession(new SessionId(1L << 40), true, Caller.ANONYMOUS, 2_000);
         var limited = pipeline.submitUnary(new Request.Write(limit, null), Caller.ANONYMOUS, 2_000);
         var synced = pipeline.awaitNewestPolicy(Caller.ANONYMOUS, 2_000);
         catchUp();
@@ -258,7 +258,7 @@ class StaleMemberTest {
         ensemble.log.cut(stale.id());
         ensemble.time.advance(CONTACT_LOST_MS);
 
-        assertThat(reply(stale.core().pipeline().killSession(new SessionId(-1), Caller.ENSEMBLE, 1_000)))
+        assertThat(reply(stale.core().pipeline().killSession(new SessionId(-1), true, Caller.ENSEMBLE, 1_000)))
                 .isEqualTo(ContactMonitor.BEHIND);
     }
 

@@ -171,15 +171,26 @@ public final class SessionsCommand {
     }
 
     /** Closes a session. */
-    @Command(name = "kill", description = "Expires a session, which deletes its ephemeral znodes.")
+    @Command(
+            name = "kill",
+            description = {
+                "Expires a session, which deletes its ephemeral znodes.",
+                "Waits until the client has confirmed or its lease has ended, which can take a session timeout."
+            })
     static final class Kill extends AdminCommand {
         @Parameters(index = "0", paramLabel = "SESSION", description = "Its ID.", converter = Texts.SessionNumber.class)
         private long session;
 
+        @Option(
+                names = "--now",
+                description = "Does not wait for the lease, so the client may still be working when another one gets"
+                        + " its lock.")
+        private boolean isNow;
+
         @Override
         protected int run(GroveAdmin admin) {
             try {
-                long zxid = await(admin.killSession(session));
+                long zxid = await(isNow ? admin.killSessionNow(session) : admin.killSession(session));
                 output().result(new JsonLine().put("session", session).put("zxid", zxid), "", "");
                 return 0;
             } catch (GroveException e) {

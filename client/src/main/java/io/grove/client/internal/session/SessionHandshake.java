@@ -38,6 +38,11 @@ final class SessionHandshake {
         return credential != null;
     }
 
+    /** The session's ID and secret; null before it is opened. */
+    @Nullable SessionCredential credential() {
+        return credential;
+    }
+
     /** The first frame of a stream. */
     ConnectRequest first(long lastZxidSeen) {
         if (credential != null) {

@@ -1,6 +1,7 @@
 package io.grove.client.internal.transport;
 
 import io.grove.api.v1.ConnectRequest;
+import io.grove.api.v1.SessionCredential;
 import io.grove.client.MemberAddress;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -44,6 +45,15 @@ public final class CuttableDialer implements Dialer {
             loop.execute(breakLastStream);
         }
         return stream;
+    }
+
+    @Override
+    public void closeSession(MemberAddress member, SessionCredential session, long limitMs, Runnable done) {
+        if (isCut) {
+            done.run();
+        } else {
+            dialer.closeSession(member, session, limitMs, done);
+        }
     }
 
     private static final MemberStream NONE = new MemberStream() {

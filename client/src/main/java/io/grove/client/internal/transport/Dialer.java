@@ -2,6 +2,7 @@ package io.grove.client.internal.transport;
 
 import io.grove.api.v1.ConnectRequest;
 import io.grove.api.v1.ConnectResponse;
+import io.grove.api.v1.SessionCredential;
 import io.grove.client.MemberAddress;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -24,6 +25,14 @@ public interface Dialer {
     default Permit permit(long mostMs, Runnable begin) {
         begin.run();
         return () -> {};
+    }
+
+    /**
+     * Makes one attempt to close a session without a stream, and runs {@code done} whatever the outcome, possibly before
+     * this method returns.
+     */
+    default void closeSession(MemberAddress member, SessionCredential session, long limitMs, Runnable done) {
+        done.run();
     }
 
     /** Allows one stream to be opened. */

@@ -309,7 +309,7 @@ final class Nemesis {
     private void kill(RecordingClient victim, Recorder recorder) throws InterruptedException {
         recorder.lifecycle("administrator", victim.sessionId(), What.KILLING, 0);
         try (GroveAdmin admin = Grove.admin(members.clientConfig())) {
-            long zxid = admin.killSession(victim.sessionId()).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+            long zxid = admin.killSessionNow(victim.sessionId()).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             recorder.lifecycle("administrator", victim.sessionId(), What.KILLED, zxid);
         } catch (ExecutionException | TimeoutException e) {
             // The kill is not confirmed: the session was already closed, or the request may still take effect later.

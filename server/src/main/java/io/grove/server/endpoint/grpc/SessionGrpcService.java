@@ -126,10 +126,19 @@ final class SessionGrpcService extends SessionServiceGrpc.SessionServiceImplBase
                 observer,
                 timeoutMs -> services.core()
                         .pipeline()
-                        .killSession(SessionMapping.sessionId(request.getSessionId()), Callers.current(), timeoutMs),
+                        .killSession(
+                                SessionMapping.sessionId(request.getSessionId()),
+                                request.getNow(),
+                                Callers.current(),
+                                timeoutMs),
                 response -> KillSessionResponse.newBuilder()
                         .setHeader(headers.of(response))
+                        .setPending(exists(request.getSessionId()))
                         .build());
+    }
+
+    private boolean exists(long session) {
+        return services.core().state().sessions().find(SessionMapping.sessionId(session)) != null;
     }
 
     @Override

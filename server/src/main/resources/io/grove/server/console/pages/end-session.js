@@ -13,10 +13,11 @@ import { Command, Problem } from "../parts/small.js";
 export function EndSession({ id, client, onClose, onEnded }) {
   const [error, setError] = useState(/** @type {Error | undefined} */ (undefined));
   const [isBusy, setBusy] = useState(false);
+  const [isNow, setNow] = useState(false);
   const end = async () => {
     setBusy(true);
     try {
-      await call("SessionService/KillSession", { sessionId: id });
+      await call("SessionService/KillSession", { sessionId: id, now: isNow });
       onClose();
       onEnded();
     } catch (failure) {
@@ -30,10 +31,21 @@ export function EndSession({ id, client, onClose, onEnded }) {
     h(
       "p",
       null,
-      `${visible(client) || "The client"} immediately loses its locks and ephemeral znodes, and must open a new session.`,
+      `${visible(client) || "The client"} must open a new session. `,
+      "Its locks and ephemeral znodes are released when it has confirmed, or after at most one session timeout.",
+    ),
+    h(
+      "label",
+      null,
+      h("input", {
+        type: "checkbox",
+        checked: isNow,
+        onChange: (/** @type {any} */ event) => setNow(event.target.checked),
+      }),
+      " Release them now, although the client may still be working",
     ),
     error && h(Problem, { error, isWrite: true }),
-    h(Command, { command: commandLine("sessions", "kill", id) }),
+    h(Command, { command: commandLine("sessions", "kill", id, ...(isNow ? ["--now"] : [])) }),
     h(Actions, { action: "End the session", isDangerous: true, isBusy, onAct: end, onClose }),
   );
 }

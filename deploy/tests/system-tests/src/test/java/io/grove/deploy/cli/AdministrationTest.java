@@ -206,7 +206,7 @@ class AdministrationTest {
                             + "\"connected_here\":true,\"tenant\":\"\",\"address\":\"127.0.0.1\",\"user\":\"\"}");
             assertThat(ok("sessions", "ephemerals", id, ROOT)).isEqualToIgnoringNewLines("/billing");
 
-            ok("sessions", "kill", id, ROOT);
+            ok("sessions", "kill", "--now", id, ROOT);
             assertThat(grove("sessions", "kill", id, ROOT))
                     .satisfies(again -> assertThat(again.exitCode()).isEqualTo(1))
                     .satisfies(again -> assertThat(again.err()).startsWith("grove: SESSION_EXPIRED"));

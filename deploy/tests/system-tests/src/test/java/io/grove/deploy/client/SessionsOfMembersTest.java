@@ -28,7 +28,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
@@ -108,8 +110,13 @@ class SessionsOfMembersTest {
             assertThat(seen.ephemerals()).isEqualTo(1);
             assertThat(seen.attachEpoch()).isEqualTo(1);
 
-            long zxid = admin.killSession(id).join();
+            CompletableFuture<Long> kill = admin.killSession(id);
             await().atMost(TestEnsemble.LONG).until(() -> client.state() == SessionState.EXPIRED);
+            assertThat(exists("/billing")).as("the lease lasts").isTrue();
+            assertThat(kill).isNotDone();
+
+            client.closeAsync().join();
+            long zxid = kill.get(20, TimeUnit.SECONDS); // Without the confirmation, it would take at least 26 s.
             assertThat(exists("/billing")).isFalse();
             assertThat(zxid).isPositive();
             assertThat(reasonOf(() -> admin.killSession(id).join())).isEqualTo(Reason.SESSION_EXPIRED);

@@ -81,7 +81,7 @@ class LockFaultsIT {
 
     private static void killSession(GroveAdmin admin, GroveClient client) throws Exception {
         if (client.session().isPresent()) {
-            admin.killSession(client.session().get().id())
+            admin.killSessionNow(client.session().get().id())
                     .exceptionally(alreadyOver -> 0L)
                     .get(60, TimeUnit.SECONDS);
         }
