@@ -19,7 +19,9 @@ enum Cut {
             "oif eth0 tcp flags & (syn | ack) == syn drop\n"
                     + "oif eth0 tcp dport { CLIENTS, MEMBERS } reject with tcp reset"),
     MEMBER_ALONE("member loses the others", "tcp dport { MEMBERS } drop\ntcp sport { MEMBERS } drop", ""),
-    MEMBER_SILENT("member is silent", "tcp dport { CLIENTS, MEMBERS } drop\ntcp sport { MEMBERS } drop", "");
+    MEMBER_SILENT("member is silent", "tcp dport { CLIENTS, MEMBERS } drop\ntcp sport { MEMBERS } drop", ""),
+    /** The network works, so the holders learn at once that their sessions are killed. */
+    NONE("no cut", "", "");
 
     private final String title;
     private final String in;

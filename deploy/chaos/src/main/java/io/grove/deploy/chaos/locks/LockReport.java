@@ -15,6 +15,7 @@ final class LockReport {
     private final Map<HolderKind, LongSummaryStatistics> marginsMs = new EnumMap<>(HolderKind.class);
     private int hostCuts;
     private int memberCuts;
+    private int kills;
     private int repeated;
     private int violations;
 
@@ -27,7 +28,10 @@ final class LockReport {
             return List.of("not counted: " + plan.title() + ": " + String.join("; ", result.doubts()));
         }
         counted.merge(plan.title(), 1, Integer::sum);
-        if (plan.cut().sparesHolders()) {
+        kills += plan.killsSessions() ? 1 : 0;
+        if (plan.cut() == Cut.NONE) {
+            lines.add("%s; margins in ms:%s".formatted(plan.title(), addMargins(result)));
+        } else if (plan.cut().sparesHolders()) {
             memberCuts++;
             lines.add(plan.title() + (result.violations().isEmpty() ? ": the locks were kept" : ""));
         } else {
@@ -63,7 +67,8 @@ final class LockReport {
         marginsMs.forEach((kind, margins) -> text.append("| %s | %d | %d | %.0f |%n"
                 .formatted(kind.word(), margins.getCount(), margins.getMin(), margins.getAverage())));
         return text
-                + "%n%d cuts of a host, %d cuts of a member alone, %d attempts not counted, %d violations"
-                        .formatted(hostCuts, memberCuts, repeated, violations);
+                + "%n%d cuts of a host, %d cuts of a member alone, ".formatted(hostCuts, memberCuts)
+                + "%d rounds of session kills, %d attempts not counted, %d violations"
+                        .formatted(kills, repeated, violations);
     }
 }

@@ -9,6 +9,7 @@ import io.grove.ensemble.LocalEnsemble;
 import io.grove.ensemble.MemberPorts;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,6 +48,14 @@ record LockSite(
             }
         }
         return sessions;
+    }
+
+    /** Kills sessions through a member on another host. */
+    void kill(Collection<Long> sessions) {
+        try (MemberInspector inspector =
+                new MemberInspector(ensemble, others().getFirst().id())) {
+            inspector.kill(sessions);
+        }
     }
 
     /** Connects to the member on the holders' host. The caller has to close the result. */

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * One test of a network failure: a client of each kind takes a lock, a waiter queues behind it, and the holders' host
- * is cut off.
+ * is cut off. In some tests, an administrator then kills the holders' sessions.
  */
 final class LockTrial {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -132,6 +132,13 @@ final class LockTrial {
         cutAt = System.nanoTime();
         if (plan.cut().sparesHolders()) {
             keep();
+        }
+        if (plan.killsSessions()) {
+            await(
+                    "answers of the holders",
+                    () -> holders.values().stream()
+                            .allMatch(is(holder -> holder.hasLost() || holder.lastYes() > cutAt)));
+            site.kill(sessions.values());
         }
         await(
                 "every lock at its waiter",

@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
         description = {
             "Cuts off hosts that have a member and lock holders in Java, Python, TypeScript, Go, `grove lock`,"
                     + " kazoo and the two reference clients, and checks by the machine's clock that no holder overlaps"
-                    + " with the next one.",
+                    + " with the next one. In some tests, it also kills the holders' sessions.",
             "Needs root, iproute2, nftables, and the programs that deploy/chaos/holders/install builds."
         },
         footer = {

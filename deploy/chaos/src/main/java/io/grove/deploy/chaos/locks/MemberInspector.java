@@ -12,7 +12,10 @@ import io.grove.ensemble.Deadline;
 import io.grove.ensemble.EnsembleException;
 import io.grove.ensemble.LocalEnsemble;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 
 /**
@@ -65,6 +68,21 @@ final class MemberInspector implements AutoCloseable {
                 .filter(SessionDescription::isConnectedHere)
                 .map(SessionDescription::id)
                 .toList();
+    }
+
+    /** Kills these sessions, unless they have expired, and does not wait for their leases. */
+    void kill(Collection<Long> sessions) {
+        for (CompletableFuture<Boolean> kill :
+                sessions.stream().map(admin::beginKillSession).toList()) {
+            try {
+                kill.join();
+            } catch (CompletionException e) {
+                if (!(e.getCause() instanceof GroveException failure
+                        && failure.reason() == GroveException.Reason.SESSION_EXPIRED)) {
+                    throw e;
+                }
+            }
+        }
     }
 
     @Override

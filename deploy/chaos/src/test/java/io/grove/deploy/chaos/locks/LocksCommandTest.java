@@ -36,10 +36,11 @@ class LocksCommandTest {
                 .extracting(CutPlan::cut)
                 .containsExactlyInAnyOrder(Cut.SILENT, Cut.DEAF, Cut.MUTE, Cut.NO_DIAL, Cut.MEMBER_ALONE);
         assertThat(CutPlan.schedule(300))
-                .filteredOn(plan -> !plan.cut().sparesHolders())
+                .filteredOn(plan -> !plan.cut().sparesHolders() && plan.cut() != Cut.NONE)
                 .hasSize(300);
-        // Four kinds of host cut with two roles and two timeouts, and two kinds of member cut with two roles.
-        assertThat(CutPlan.schedule(300).stream().distinct()).hasSize(4 * 2 * 2 + 2 * 2);
+        // Four kinds of host cut with two roles and two timeouts, with and without kills; two kinds of member cut
+        // with two roles; and kills alone with two roles.
+        assertThat(CutPlan.schedule(8 * 9 * 7).stream().distinct()).hasSize(4 * 2 * 2 * 2 + 2 * 2 + 2);
     }
 
     private static Optional<String> obstacle(String... arguments) {
