@@ -27,7 +27,9 @@ class Contender:
         order = self._order
         steps = hold(order.servers.split(","), order.path, f"{order.timeout_ms / 1000:.3f}s")
         try:
-            with contextlib.closing(steps):
+            with contextlib.ExitStack() as cleanup:
+                cleanup.callback(steps.close)
+                cleanup.callback(self._give_up)
                 for _, until in steps:
                     if self._until is None and not self._stopped.is_set():
                         say(order.contender, "got", now())
@@ -38,6 +40,11 @@ class Contender:
                         return
         except GroveError as error:
             say(order.contender, "over", repr(error))
+
+    def _give_up(self) -> None:
+        """Stop claiming the lock before the session is closed, which releases the lock even after a kill."""
+        if self._until is not None:
+            self._until = 0.0
 
     def _report(self) -> None:
         while not self._stopped.wait(PAUSE):

@@ -79,7 +79,7 @@ visit("the next waiter gets a lock when the holder's session is ended", async (t
   await tab.see(/^1 of \d/);
   await tab.press("Edit");
   await tab.role("button", "End this session …").first().click();
-  await tab.role("checkbox", /Release them now/).check();
+  await tab.role("checkbox").check();
   await tab.confirm("End the session");
   await tab.see(/holds\s*late/);
 });

@@ -335,7 +335,7 @@ public sealed interface Command {
     }
 
     /**
-     * Closes a session and deletes its ephemerals, at one zxid. With {@link CloseReason#REVOKED} the session may remain.
+     * Closes a session and deletes its ephemerals, at one zxid. With {@link CloseReason#REVOKED}, it may remain.
      *
      * @param sessionId the session
      * @param reason why it is closed

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * Rejects a contender of Curator or kazoo that would take a lock beside an earlier contender, because its library does
  * not recognize the earlier one's name. Grove's libraries recognize all names, so their contenders need no check.
  *
- * <p>Only names exactly as the three libraries generate them count. Any other sequential znode may be no lock at all, or
- * follow unknown rules. The names decide the results of logged commands, so changing them needs a feature level.
+ * <p>Only names exactly as the three libraries generate them count. Any other sequential znode may be no lock, or follow
+ * unknown rules. The names decide the results of logged commands, so changing them needs a feature level.
  */
 final class ContenderCheck {
     private static final Feature CHECK = new Feature("the check of a lock's contenders", FeatureLevel.ONE_HOLDER);

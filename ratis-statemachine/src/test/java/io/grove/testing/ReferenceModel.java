@@ -29,10 +29,8 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
@@ -51,19 +49,6 @@ public final class ReferenceModel {
 
     /** A znode: its client-visible state, and the number of children ever created under it. */
     public record Node(Stat stat, byte @Nullable [] data, long createCount, Acl acl) {}
-
-    private static final class OpenedSession {
-        final Command.OpenSession terms;
-        long epoch = 1;
-        long lingerMs;
-        boolean isRevoked;
-        long lastNumber;
-        final Map<Long, Outcome> outcomes = new HashMap<>();
-
-        OpenedSession(Command.OpenSession terms) {
-            this.terms = terms;
-        }
-    }
 
     /** The outcome of a command. */
     public record Outcome(long zxid, Result result, List<Change> changes) {}

@@ -67,6 +67,7 @@ import io.grove.client.internal.request.AccessMapping;
 import io.grove.client.internal.request.AuditMapping;
 import io.grove.client.internal.request.CallTrace;
 import io.grove.client.internal.request.MemberRequests;
+import io.grove.client.internal.request.Promise;
 import io.grove.client.internal.request.ReadRequests;
 import io.grove.client.internal.request.ReadResponses;
 import io.grove.client.internal.request.RequestMapping;
@@ -109,24 +110,34 @@ final class UnaryAdmin implements GroveAdmin {
 
     @Override
     public CompletableFuture<Long> killSession(long sessionId) {
-        return KillWait.untilClosed(() -> kill(sessionId, false, response -> response));
+        KillSessionRequest request = killRequest(sessionId, false);
+        CallTrace trace = CallTrace.begin(caller.tracing(), "kill_session", null);
+        UnaryCaller.Call<KillSessionResponse> kill = (channel, limitNanos, onResponse, failed) -> UnaryCall.stub(
+                        SessionServiceGrpc.newStub(trace.addTo(channel)), caller.loop(), limitNanos)
+                .killSession(request, UnaryCall.observer(onResponse, failed));
+        return new KillWait(caller, kill, request.getSerializedSize(), new Promise<>(caller.callbackQueue(), trace))
+                .begin();
     }
 
     @Override
     public CompletableFuture<Boolean> beginKillSession(long sessionId) {
-        return kill(sessionId, false, KillSessionResponse::getPending);
+        return killOnce(killRequest(sessionId, false), KillSessionResponse::getPending);
     }
 
     @Override
     public CompletableFuture<Long> killSessionNow(long sessionId) {
-        return kill(sessionId, true, response -> response.getHeader().getWriteZxid());
+        return killOnce(
+                killRequest(sessionId, true), response -> response.getHeader().getWriteZxid());
     }
 
-    private <T> CompletableFuture<T> kill(long sessionId, boolean isNow, Function<KillSessionResponse, T> mapping) {
-        KillSessionRequest request = KillSessionRequest.newBuilder()
+    private static KillSessionRequest killRequest(long sessionId, boolean isNow) {
+        return KillSessionRequest.newBuilder()
                 .setSessionId(sessionId)
                 .setNow(isNow)
                 .build();
+    }
+
+    private <T> CompletableFuture<T> killOnce(KillSessionRequest request, Function<KillSessionResponse, T> mapping) {
         return this.<KillSessionResponse, T>ask(
                 "kill_session", request.getSerializedSize(), (stub, out) -> stub.killSession(request, out), mapping);
     }

@@ -16,8 +16,8 @@ import java.util.function.ObjLongConsumer;
 
 /**
  * The sessions that are attached at this member, each with one connection. A connection ends only because of the log:
- * the session was closed, was revoked or has expired (EXPIRE_ONLY_BY_LOG), or was attached by another stream, as its epoch shows.
- * Guarded by the state lock, unless a method says otherwise.
+ * the session was closed, was revoked or has expired (EXPIRE_ONLY_BY_LOG), or was attached by another stream, as its
+ * epoch shows. Guarded by the state lock, unless a method says otherwise.
  */
 public final class SessionRegistry {
     /** Changed under the state lock only, but heartbeats read it without the lock. */

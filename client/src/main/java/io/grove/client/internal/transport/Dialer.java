@@ -28,8 +28,8 @@ public interface Dialer {
     }
 
     /**
-     * Makes one attempt to close a session without a stream, and runs {@code done} whatever the outcome, possibly before
-     * this method returns.
+     * Makes one attempt to close a session without a stream, and runs {@code done} whatever the outcome, possibly
+     * before this method returns.
      */
     default void closeSession(MemberAddress member, SessionCredential session, long limitMs, Runnable done) {
         done.run();
