@@ -10,7 +10,7 @@ import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -18,21 +18,26 @@ import org.jspecify.annotations.Nullable;
  * Rejects a contender of Curator or kazoo that would take a lock beside an earlier contender, because its library does
  * not recognize the earlier one's name. Grove's libraries recognize all names, so their contenders need no check.
  *
- * <p>Only names exactly as the three libraries generate them count. Any other sequential znode may be no lock, or follow
- * unknown rules. The names decide the results of logged commands, so changing them needs a feature level.
+ * <p>Only names exactly as the three libraries generate them count. Any other sequential znode may be no lock, or
+ * follow unknown rules. The names decide the results of logged commands, so changing them needs a feature level.
  */
 final class ContenderCheck {
     private static final Feature CHECK = new Feature("the check of a lock's contenders", FeatureLevel.ONE_HOLDER);
 
-    private static final Pattern FOREIGN = Pattern.compile("(?:[0-9a-f]{32}__r?lock__"
-            + "|_c_[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}-(?:lock-|latch-|__READ__|__WRIT__))[0-9]{10,}");
+    /** How kazoo and Curator begin a name. Each x stands for a hexadecimal digit. */
+    private static final String KAZOO_START = "x".repeat(32);
+
+    private static final String CURATOR_START = "_c_xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx-";
+    private static final String HEX_DIGITS = "0123456789abcdef";
 
     private static final List<String> GROVE_PREFIXES =
             List.of("lock-", "candidate-", "latch-", "grove__lock__", "grove__rlock__", "__READ__", "__WRIT__");
 
     /** How the names of contenders begin. Each start is searched separately, so that no queue hides another. */
     private static final List<String> STARTS = Stream.of(
-                    GROVE_PREFIXES, List.of("_c_"), List.of("0123456789abcdef".split("")))
+                    GROVE_PREFIXES,
+                    List.of("_c_"),
+                    HEX_DIGITS.chars().mapToObj(Character::toString).toList())
             .flatMap(List::stream)
             .toList();
 
@@ -41,25 +46,47 @@ final class ContenderCheck {
 
     private static final String SHARED = "shared ";
 
-    /** A recipe of another library, with the markers before the sequence number by which it recognizes contenders. */
+    /** A recipe of another library. It recognizes contenders by the marker before their sequence number. */
     private enum Recipe {
-        KAZOO("kazoo's lock", List.of("__lock__", "__rlock__")),
-        MUTEX("Curator's mutex", List.of("lock-")),
-        LATCH("Curator's leader latch", List.of("latch-")),
-        READ_WRITE("Curator's read-write lock", List.of("__READ__", "__WRIT__"));
+        KAZOO("kazoo's lock", KAZOO_START, "__lock__", "__rlock__"),
+        MUTEX("Curator's mutex", CURATOR_START, "lock-", "lock-"),
+        LATCH("Curator's leader latch", CURATOR_START, "latch-", "latch-"),
+        READ_WRITE("Curator's read-write lock", CURATOR_START, "__WRIT__", "__READ__");
 
         private final String title;
+        private final String start;
+        private final String marker;
+        private final String otherMarker;
 
-        @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
-        private final List<String> markers;
-
-        Recipe(String title, List<String> markers) {
+        Recipe(String title, String start, String marker, String otherMarker) {
             this.title = title;
-            this.markers = markers;
+            this.start = start;
+            this.marker = marker;
+            this.otherMarker = otherMarker;
+        }
+
+        /** The recipe that generates names with this prefix; null if there is none. */
+        static @Nullable Recipe of(String prefix) {
+            for (Recipe recipe : values()) {
+                if (recipe.generates(prefix, recipe.marker) || recipe.generates(prefix, recipe.otherMarker)) {
+                    return recipe;
+                }
+            }
+            return null;
+        }
+
+        private boolean generates(String prefix, String end) {
+            return prefix.length() == start.length() + end.length()
+                    && prefix.endsWith(end)
+                    && IntStream.range(0, start.length()).allMatch(i -> fits(prefix.charAt(i), start.charAt(i)));
+        }
+
+        private static boolean fits(char actual, char expected) {
+            return expected == 'x' ? HEX_DIGITS.indexOf(actual) >= 0 : actual == expected;
         }
 
         boolean recognizes(String prefix) {
-            return markers.stream().anyMatch(prefix::endsWith);
+            return prefix.endsWith(marker) || prefix.endsWith(otherMarker);
         }
     }
 
@@ -67,19 +94,15 @@ final class ContenderCheck {
 
     /** The reason why this new sequential znode may not join its siblings; null if it may. */
     static @Nullable Rejection rejection(Draft draft, ZnodePath path, Znode parent) {
-        if (!draft.has(CHECK) || !FOREIGN.matcher(path.name()).matches()) {
+        String prefix = prefix(path.name());
+        Recipe recipe = Recipe.of(prefix);
+        if (recipe == null || !draft.has(CHECK) || !overlooksAny(recipe, isReader(prefix), parent)) {
             return null;
         }
-        String prefix = prefix(path.name());
-        for (Recipe recipe : Recipe.values()) {
-            if (recipe.recognizes(prefix) && overlooksAny(recipe, isReader(prefix), parent)) {
-                return Rejection.of(
-                        ErrorCode.BAD_ARGUMENTS,
-                        recipe.title + " would overlook an earlier contender for " + path.parent()
-                                + ", and both would hold it: use one recipe and one naming for a path");
-            }
-        }
-        return null;
+        return Rejection.of(
+                ErrorCode.BAD_ARGUMENTS,
+                recipe.title + " would overlook an earlier contender for " + path.parent()
+                        + ", and both would hold it: use one recipe and one naming for a path");
     }
 
     private static boolean overlooksAny(Recipe recipe, boolean isReader, Znode parent) {
@@ -105,9 +128,8 @@ final class ContenderCheck {
         if (recipe.recognizes(prefix) || (isReader && (isReader(prefix) || isGroveReader(prefix, earlier.data())))) {
             return false;
         }
-        return GROVE_PREFIXES.contains(prefix)
-                ? name.length() - prefix.length() >= CreateHandler.NUMBER_DIGITS_MIN
-                : FOREIGN.matcher(name).matches();
+        return name.length() - prefix.length() >= CreateHandler.NUMBER_DIGITS_MIN
+                && (GROVE_PREFIXES.contains(prefix) || Recipe.of(prefix) != null);
     }
 
     private static boolean isReader(String prefix) {
