@@ -229,8 +229,9 @@ const (
 	ErrorReason_ERROR_REASON_NO_CHILDREN_FOR_EPHEMERALS ErrorReason = 6
 	// An earlier operation of the same commit failed, so this one was not attempted. gRPC status ABORTED.
 	ErrorReason_ERROR_REASON_RUNTIME_INCONSISTENCY ErrorReason = 7
-	// The session does not exist: it has expired, was closed, or never existed. Its ephemerals are deleted; a write
-	// without a response may or may not have been applied. Do not retry. gRPC status FAILED_PRECONDITION.
+	// The session does not exist: it has expired, was closed or killed, or never existed. Its ephemerals are deleted,
+	// after a kill at the latest when its lease ends; a write without a response may or may not have been applied. Do not
+	// retry. gRPC status FAILED_PRECONDITION.
 	ErrorReason_ERROR_REASON_SESSION_EXPIRED ErrorReason = 8
 	// The client has reattached to the session, at this or another member, so this stream is obsolete. Nothing was done.
 	// gRPC status FAILED_PRECONDITION.

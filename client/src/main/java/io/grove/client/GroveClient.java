@@ -173,7 +173,7 @@ public interface GroveClient extends GroveReader {
     }
 
     /**
-     * The remaining lease: how long the session is certain to stay alive, unless an administrator closes it. The lease
+     * The remaining lease: how long the session is certain to stay alive, unless an administrator kills it. The lease
      * is the session timeout minus 2%, counted from when the client sent the last heartbeat that a leader confirmed.
      * Zero or negative if that is unknown, for example after the machine was suspended, or while a slow callback keeps
      * the client from reading. Check it before an action that relies on an ephemeral znode. A process can be paused
@@ -212,7 +212,8 @@ public interface GroveClient extends GroveReader {
      * Closes the session, which deletes its ephemeral znodes, once all earlier operations have completed, even if the
      * session is not open yet or is currently disconnected. If no member can be reached, the remaining operations fail
      * with CLOSED, and {@link GroveException#mayBeApplied()} reports whether each may have been applied; the session
-     * then expires. The future never fails.
+     * then expires. Closing a client whose session was killed confirms that the application has stopped, so that its
+     * locks pass on before its lease ends. The future never fails.
      */
     CompletableFuture<Void> closeAsync();
 

@@ -246,7 +246,10 @@ final class CreateHandler implements Handler<Command.Create> {
             if (rejection != null) {
                 return failure(rejection);
             }
-            Znode znode = draft.setData(path, create.data());
+            Znode written = draft.setData(path, create.data());
+            // A caller that asks for a container keeps it.
+            Znode znode =
+                    create.mode().kind() == NodeKind.CONTAINER ? written : Containers.afterWrite(draft, path, written);
             return new Result.Created(path.value(), znode.stat(), CreateOutcome.DATA_SET);
         }
 

@@ -178,7 +178,7 @@ public final class ReferenceModel {
             featureLevel = Math.max(featureLevel, raise.level());
         } else if (command instanceof Command.PublishConfig config
                 && !Arrays.equals(node("/zookeeper/config").data(), config.data())) {
-            write("/zookeeper/config", config.data());
+            write("/zookeeper/config", config.data(), false);
         }
         return new Result.Done();
     }
@@ -302,7 +302,8 @@ public final class ReferenceModel {
         }
         require(may(Permission.WRITE, path), ErrorCode.NO_AUTH, path);
         requireWithinQuota(path, create.data());
-        return new Result.Created(path, write(path, create.data()), CreateOutcome.DATA_SET);
+        boolean persists = persists() && create.mode() != CreateMode.CONTAINER;
+        return new Result.Created(path, write(path, create.data(), persists), CreateOutcome.DATA_SET);
     }
 
     private void requireWithinQuota(String path, byte @Nullable [] data) throws Rejected {
@@ -350,7 +351,7 @@ public final class ReferenceModel {
         require(may(Permission.WRITE, path), ErrorCode.NO_AUTH, path);
         requireWithinQuota(path, set.data());
         requireMet(node, set.expected(), path);
-        return new Result.DataSet(write(path, set.data()));
+        return new Result.DataSet(write(path, set.data(), persists()));
     }
 
     private Result add(Command.Add add) throws Rejected {
@@ -362,10 +363,10 @@ public final class ReferenceModel {
                 .orElseThrow(() -> new Rejected(ErrorCode.BAD_ARGUMENTS, path));
         byte[] data = ReferenceData.text(sum);
         requireWithinQuota(path, data);
-        return new Result.Added(sum, write(path, data));
+        return new Result.Added(sum, write(path, data, persists()));
     }
 
-    /** Validates the ACL before looking up the znode. In the stat, only {@code aversion} changes. */
+    /** Validates the ACL before looking up the znode. */
     private Result setAcl(Command.SetAcl set) throws Rejected {
         String path = set.path().value();
         Acl acl = ReferenceAccess.stored(set.acl(), caller);
@@ -376,7 +377,8 @@ public final class ReferenceModel {
         require(may(Permission.ADMIN, path), ErrorCode.NO_AUTH, path);
         long aversion = node.stat().aversion();
         require(set.expectedAversion().orElse(aversion) == aversion, ErrorCode.BAD_VERSION, path);
-        Stat stat = counted(node.stat(), 0, 0, 1);
+        Stat old = counted(node.stat(), 0, 0, 1);
+        Stat stat = ReferenceData.written(old, old.mzxid(), old.mtimeMs(), old.dataLength(), persists());
         nodes.put(path, new Node(stat, node.data(), node.createCount(), acl));
         return new Result.AclSet(stat);
     }
@@ -512,23 +514,15 @@ public final class ReferenceModel {
                 new ZnodePath(path), acl, node(parent(path)).acl()));
     }
 
-    private Stat write(String path, byte @Nullable [] data) {
+    /** Whether setting a container's data or ACL makes it persistent. */
+    private boolean persists() {
+        return featureLevel > 2 && !caller.identities().contains(Caller.ZOOKEEPER_PROTOCOL);
+    }
+
+    private Stat write(String path, byte @Nullable [] data, boolean persists) {
         Node node = node(path);
         Stat old = counted(node.stat(), 1, 0, 0);
-        Stat stat = new Stat(
-                old.czxid(),
-                zxid,
-                old.pzxid(),
-                old.ctimeMs(),
-                timeMs,
-                old.version(),
-                old.cversion(),
-                old.aversion(),
-                old.ephemeralOwner(),
-                length(data),
-                old.numChildren(),
-                old.kind(),
-                old.ttlMs());
+        Stat stat = ReferenceData.written(old, zxid, timeMs, length(data), persists);
         nodes.put(path, new Node(stat, data, node.createCount(), node.acl()));
         changes.add(new Change.DataChanged(new ZnodePath(path), node.acl()));
         return stat;

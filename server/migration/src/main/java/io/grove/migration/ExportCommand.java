@@ -1,5 +1,6 @@
 package io.grove.migration;
 
+import io.grove.api.internal.file.PartFile;
 import io.grove.cli.DataFolders.RefusedException;
 import io.grove.cli.ExposureOption;
 import io.grove.cli.GroveCli;
@@ -173,9 +174,12 @@ public final class ExportCommand extends SnapshotFileCommand {
         ExportedTree tree = ExportedTree.of(state);
         Path file = PrivateFiles.ensureDirectory(directory.resolve("version-2"))
                 .resolve("snapshot." + Long.toHexString(tree.zxid()));
-        try (OutputStream out =
-                new BufferedOutputStream(Files.newOutputStream(PrivateFiles.createFile(file)), 1 << 16)) {
+        Path stem = file.resolveSibling("export");
+        try (PartFile part = PartFile.create(stem, PrivateFiles.fileAttributes(file))) {
+            OutputStream out = new BufferedOutputStream(part.out(), 1 << 16);
             SnapshotFile.write(tree, out);
+            out.flush();
+            var _ = part.complete(file.getFileName().toString());
         }
         List<String> remarks = Remarks.about(state).lines();
         List<String> text = Stream.concat(

@@ -1,10 +1,10 @@
 package io.grove.migration;
 
+import io.grove.api.internal.file.PartFile;
 import io.grove.cli.BaseCommand;
 import io.grove.cli.GroveCli;
 import io.grove.cli.JsonLine;
 import io.grove.cli.OutputOptions;
-import io.grove.cli.file.PartFile;
 import io.grove.cli.file.UserPath;
 import io.grove.file.PrivateFiles;
 import io.grove.machine.MachineState;
@@ -275,11 +275,11 @@ public final class ImportCommand extends BaseCommand {
         if (parent != null && !Files.isDirectory(parent)) {
             throw new IOException("there is no directory " + parent);
         }
-        try (PartFile part = new PartFile(file, PrivateFiles.fileAttributes(file))) {
+        try (PartFile part = PartFile.create(file, PrivateFiles.fileAttributes(file))) {
             OutputStream out = new BufferedOutputStream(part.out(), BUFFER_BYTES);
             SnapshotWriter.write(state, out);
             out.flush();
-            part.moveTo(file);
+            part.complete(String.valueOf(file.getFileName()));
         }
         return SnapshotSummary.of(state);
     }

@@ -3,11 +3,11 @@ package io.grove.cli.program;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
+import io.grove.api.internal.file.PartFile;
 import io.grove.client.WatchEvent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -119,8 +119,9 @@ public record ResumeFile(Path path) {
     /** Replaces the content. A symbolic link is preserved. */
     public void write(Position position) throws IOException {
         Path file = Files.exists(path) ? path.toRealPath() : path;
-        Path next = file.resolveSibling(file.getFileName() + ".new");
-        Files.writeString(next, position.text() + "\n", UTF_8);
-        Files.move(next, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+        try (PartFile part = PartFile.create(file)) {
+            part.out().write((position.text() + "\n").getBytes(UTF_8));
+            part.replace(String.valueOf(file.getFileName()));
+        }
     }
 }

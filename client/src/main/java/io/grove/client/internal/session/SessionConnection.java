@@ -3,6 +3,7 @@ package io.grove.client.internal.session;
 import io.grove.api.v1.HeartbeatAck;
 import io.grove.api.v1.Items;
 import io.grove.api.v1.Opened;
+import io.grove.api.v1.SessionCredential;
 import io.grove.client.ClientConfig;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
@@ -44,6 +45,9 @@ import org.slf4j.LoggerFactory;
  */
 final class SessionConnection implements StreamAttempt.Owner {
     private static final Logger LOG = LoggerFactory.getLogger(SessionConnection.class);
+
+    /** How long closing waits to confirm a kill. Without the confirmation, others only get the locks later. */
+    private static final long CONFIRMATION_MS = 2_000;
 
     private final ClientConfig config;
     private final ClientRuntime runtime;
@@ -123,7 +127,9 @@ final class SessionConnection implements StreamAttempt.Owner {
     private CompletableFuture<Void> close(@Nullable Duration lingering) {
         loop.execute(() -> {
             if (lifecycle.state() == State.EXPIRED) {
-                release();
+                if (closing.request()) {
+                    confirmEnd(lingering == null);
+                }
             } else if (closing.request()) {
                 outages.stop();
                 handshake.setLinger(lingering);
@@ -267,6 +273,20 @@ final class SessionConnection implements StreamAttempt.Owner {
         calls.addAll(status.notifyListeners(event));
         calls.add(opened.failure(end));
         callbackQueue.post(calls);
+    }
+
+    /**
+     * Releases a client whose session has expired. A killed session keeps its locks until its lease ends, unless the
+     * application confirms that it has stopped, by closing the client.
+     */
+    private void confirmEnd(boolean hasStopped) {
+        SessionCredential session = handshake.credential();
+        if (hasStopped && isGone && session != null) {
+            long limitMs = Math.min(CONFIRMATION_MS, closeTimeoutMs());
+            runtime.dialer().closeSession(streams.search().current(), session, limitMs, this::release);
+        } else {
+            release();
+        }
     }
 
     private void release() {

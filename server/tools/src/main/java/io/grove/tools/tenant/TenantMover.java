@@ -10,8 +10,6 @@ import io.grove.cli.TenantMoves;
 import io.grove.cli.subtree.Exposure;
 import io.grove.client.AccessPolicy;
 import io.grove.client.ClientConfig;
-import io.grove.client.GroveException;
-import io.grove.client.GroveException.Reason;
 import io.grove.command.Command;
 import io.grove.command.TenantStep;
 import io.grove.machine.MachineState;
@@ -40,8 +38,6 @@ import java.util.function.Consumer;
  * the closed sessions' leases have expired. So the tenant is never served twice, and no lock has two holders.
  */
 public final class TenantMover implements TenantMoves {
-    private static final int KILLS_AT_ONCE = 32;
-
     private final String name;
     private final Consumer<String> progress;
     private final Ticker ticker = new SystemTicker();
@@ -166,27 +162,10 @@ public final class TenantMover implements TenantMoves {
         for (List<Long> ids = left.sessions();
                 !ids.isEmpty();
                 ids = tenant.status(from).sessions()) {
-            for (int first = 0; first < ids.size(); first += KILLS_AT_ONCE) {
-                ids.stream()
-                        .skip(first)
-                        .limit(KILLS_AT_ONCE)
-                        .map(from.admin()::killSession)
-                        .toList()
-                        .forEach(TenantMover::awaitEnd);
-            }
+            SessionKills.killAll(from.admin(), ids, progress);
             ended += ids.size();
         }
         return ended;
-    }
-
-    private static void awaitEnd(CompletableFuture<?> kill) {
-        try {
-            await(kill);
-        } catch (GroveException e) {
-            if (e.reason() != Reason.SESSION_EXPIRED) {
-                throw e;
-            }
-        }
     }
 
     @Override

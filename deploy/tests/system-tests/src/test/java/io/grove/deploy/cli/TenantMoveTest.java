@@ -23,6 +23,7 @@ import io.grove.client.PathMode;
 import io.grove.client.Permission;
 import io.grove.client.Quota;
 import io.grove.client.ReadOptions;
+import io.grove.client.SessionState;
 import io.grove.client.Stat;
 import io.grove.client.Tenant;
 import io.grove.client.UserSecret;
@@ -375,10 +376,17 @@ class TenantMoveTest {
         assertThat(source.tree().set("/teams/filed/a", null).stat().mzxid()).isBetween(last << 20, 1L << 52);
         assertThat(source.grove(1, "get", "/teams/filed/a", "--at-zxid=" + (last << 20)))
                 .contains("has skipped");
+        CompletableFuture<String> freeze;
         try (GroveClient holder = source.connect("filed")) {
             new DistributedLock(holder, "/teams/filed/lock").acquire(TestEnsemble.LONG);
-            source.grove(0, "tenant", "freeze", "filed");
+            DistributedLock.Held outside = new DistributedLock(holder, "/outside").acquire(TestEnsemble.LONG);
+            long session = holder.session().orElseThrow().id();
+            freeze = CompletableFuture.supplyAsync(() -> source.grove(0, "tenant", "freeze", "filed"));
+            await().atMost(TestEnsemble.LONG).until(() -> holder.state() == SessionState.EXPIRED);
+            assertThat(source.tree().get(outside.znode()).stat().ephemeralOwner())
+                    .isEqualTo(session);
         }
+        assertThat(freeze.join()).contains("outside the tenant");
         assertThat(source.grove(0, "tenant", "unfreeze", "filed")).contains("Waiting 4000 ms");
         source.tree().set("/teams/filed/a", null);
 
