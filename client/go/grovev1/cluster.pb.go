@@ -962,6 +962,98 @@ func (x *ReplaceMemberResponse) GetMembers() []*Member {
 	return nil
 }
 
+// Creates the ensemble.
+type InitEnsembleRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *InitEnsembleRequest) Reset() {
+	*x = InitEnsembleRequest{}
+	mi := &file_grove_v1_cluster_proto_msgTypes[13]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *InitEnsembleRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*InitEnsembleRequest) ProtoMessage() {}
+
+func (x *InitEnsembleRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_grove_v1_cluster_proto_msgTypes[13]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use InitEnsembleRequest.ProtoReflect.Descriptor instead.
+func (*InitEnsembleRequest) Descriptor() ([]byte, []int) {
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{13}
+}
+
+// The ensemble exists.
+type InitEnsembleResponse struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Member, term and zxid of the response.
+	Header *ResponseHeader `protobuf:"bytes,1,opt,name=header,proto3" json:"header,omitempty"`
+	// Whether this call has created it.
+	Created       bool `protobuf:"varint,2,opt,name=created,proto3" json:"created,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *InitEnsembleResponse) Reset() {
+	*x = InitEnsembleResponse{}
+	mi := &file_grove_v1_cluster_proto_msgTypes[14]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *InitEnsembleResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*InitEnsembleResponse) ProtoMessage() {}
+
+func (x *InitEnsembleResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_grove_v1_cluster_proto_msgTypes[14]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use InitEnsembleResponse.ProtoReflect.Descriptor instead.
+func (*InitEnsembleResponse) Descriptor() ([]byte, []int) {
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{14}
+}
+
+func (x *InitEnsembleResponse) GetHeader() *ResponseHeader {
+	if x != nil {
+		return x.Header
+	}
+	return nil
+}
+
+func (x *InitEnsembleResponse) GetCreated() bool {
+	if x != nil {
+		return x.Created
+	}
+	return false
+}
+
 // Transfers leadership to another member.
 type TransferLeadershipRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -973,7 +1065,7 @@ type TransferLeadershipRequest struct {
 
 func (x *TransferLeadershipRequest) Reset() {
 	*x = TransferLeadershipRequest{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[13]
+	mi := &file_grove_v1_cluster_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -985,7 +1077,7 @@ func (x *TransferLeadershipRequest) String() string {
 func (*TransferLeadershipRequest) ProtoMessage() {}
 
 func (x *TransferLeadershipRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[13]
+	mi := &file_grove_v1_cluster_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -998,7 +1090,7 @@ func (x *TransferLeadershipRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferLeadershipRequest.ProtoReflect.Descriptor instead.
 func (*TransferLeadershipRequest) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{13}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *TransferLeadershipRequest) GetId() string {
@@ -1021,7 +1113,7 @@ type TransferLeadershipResponse struct {
 
 func (x *TransferLeadershipResponse) Reset() {
 	*x = TransferLeadershipResponse{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[14]
+	mi := &file_grove_v1_cluster_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1033,7 +1125,7 @@ func (x *TransferLeadershipResponse) String() string {
 func (*TransferLeadershipResponse) ProtoMessage() {}
 
 func (x *TransferLeadershipResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[14]
+	mi := &file_grove_v1_cluster_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1046,7 +1138,7 @@ func (x *TransferLeadershipResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferLeadershipResponse.ProtoReflect.Descriptor instead.
 func (*TransferLeadershipResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{14}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *TransferLeadershipResponse) GetHeader() *ResponseHeader {
@@ -1137,7 +1229,7 @@ type GetStatusResponse struct {
 
 func (x *GetStatusResponse) Reset() {
 	*x = GetStatusResponse{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[15]
+	mi := &file_grove_v1_cluster_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1149,7 +1241,7 @@ func (x *GetStatusResponse) String() string {
 func (*GetStatusResponse) ProtoMessage() {}
 
 func (x *GetStatusResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[15]
+	mi := &file_grove_v1_cluster_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1162,7 +1254,7 @@ func (x *GetStatusResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetStatusResponse.ProtoReflect.Descriptor instead.
 func (*GetStatusResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{15}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *GetStatusResponse) GetHeader() *ResponseHeader {
@@ -1397,7 +1489,7 @@ type Capacity struct {
 
 func (x *Capacity) Reset() {
 	*x = Capacity{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[16]
+	mi := &file_grove_v1_cluster_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1409,7 +1501,7 @@ func (x *Capacity) String() string {
 func (*Capacity) ProtoMessage() {}
 
 func (x *Capacity) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[16]
+	mi := &file_grove_v1_cluster_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1422,7 +1514,7 @@ func (x *Capacity) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Capacity.ProtoReflect.Descriptor instead.
 func (*Capacity) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{16}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Capacity) GetResource() string {
@@ -1482,7 +1574,7 @@ type MemberChecks struct {
 
 func (x *MemberChecks) Reset() {
 	*x = MemberChecks{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[17]
+	mi := &file_grove_v1_cluster_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1494,7 +1586,7 @@ func (x *MemberChecks) String() string {
 func (*MemberChecks) ProtoMessage() {}
 
 func (x *MemberChecks) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[17]
+	mi := &file_grove_v1_cluster_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1507,7 +1599,7 @@ func (x *MemberChecks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MemberChecks.ProtoReflect.Descriptor instead.
 func (*MemberChecks) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{17}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *MemberChecks) GetLinks() []*MemberLink {
@@ -1568,7 +1660,7 @@ type MemberLink struct {
 
 func (x *MemberLink) Reset() {
 	*x = MemberLink{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[18]
+	mi := &file_grove_v1_cluster_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1580,7 +1672,7 @@ func (x *MemberLink) String() string {
 func (*MemberLink) ProtoMessage() {}
 
 func (x *MemberLink) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[18]
+	mi := &file_grove_v1_cluster_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1593,7 +1685,7 @@ func (x *MemberLink) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MemberLink.ProtoReflect.Descriptor instead.
 func (*MemberLink) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{18}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *MemberLink) GetTo() *Member {
@@ -1631,7 +1723,7 @@ type StartProblem struct {
 
 func (x *StartProblem) Reset() {
 	*x = StartProblem{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[19]
+	mi := &file_grove_v1_cluster_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1643,7 +1735,7 @@ func (x *StartProblem) String() string {
 func (*StartProblem) ProtoMessage() {}
 
 func (x *StartProblem) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[19]
+	mi := &file_grove_v1_cluster_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1656,7 +1748,7 @@ func (x *StartProblem) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StartProblem.ProtoReflect.Descriptor instead.
 func (*StartProblem) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{19}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *StartProblem) GetCause() string {
@@ -1688,7 +1780,7 @@ type CertificateExpiry struct {
 
 func (x *CertificateExpiry) Reset() {
 	*x = CertificateExpiry{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[20]
+	mi := &file_grove_v1_cluster_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1700,7 +1792,7 @@ func (x *CertificateExpiry) String() string {
 func (*CertificateExpiry) ProtoMessage() {}
 
 func (x *CertificateExpiry) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[20]
+	mi := &file_grove_v1_cluster_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1713,7 +1805,7 @@ func (x *CertificateExpiry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CertificateExpiry.ProtoReflect.Descriptor instead.
 func (*CertificateExpiry) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{20}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *CertificateExpiry) GetSubject() string {
@@ -1763,7 +1855,7 @@ type MemberSetup struct {
 
 func (x *MemberSetup) Reset() {
 	*x = MemberSetup{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[21]
+	mi := &file_grove_v1_cluster_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1775,7 +1867,7 @@ func (x *MemberSetup) String() string {
 func (*MemberSetup) ProtoMessage() {}
 
 func (x *MemberSetup) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[21]
+	mi := &file_grove_v1_cluster_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1788,7 +1880,7 @@ func (x *MemberSetup) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MemberSetup.ProtoReflect.Descriptor instead.
 func (*MemberSetup) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{21}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *MemberSetup) GetAuthenticationRequired() bool {
@@ -1862,7 +1954,7 @@ type HistoryReach struct {
 
 func (x *HistoryReach) Reset() {
 	*x = HistoryReach{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[22]
+	mi := &file_grove_v1_cluster_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1874,7 +1966,7 @@ func (x *HistoryReach) String() string {
 func (*HistoryReach) ProtoMessage() {}
 
 func (x *HistoryReach) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[22]
+	mi := &file_grove_v1_cluster_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1887,7 +1979,7 @@ func (x *HistoryReach) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HistoryReach.ProtoReflect.Descriptor instead.
 func (*HistoryReach) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{22}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *HistoryReach) GetZxid() int64 {
@@ -1944,7 +2036,7 @@ type Health struct {
 
 func (x *Health) Reset() {
 	*x = Health{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[23]
+	mi := &file_grove_v1_cluster_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1956,7 +2048,7 @@ func (x *Health) String() string {
 func (*Health) ProtoMessage() {}
 
 func (x *Health) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[23]
+	mi := &file_grove_v1_cluster_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1969,7 +2061,7 @@ func (x *Health) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Health.ProtoReflect.Descriptor instead.
 func (*Health) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{23}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Health) GetPeriod() *durationpb.Duration {
@@ -2067,7 +2159,7 @@ type GetLoadRequest struct {
 
 func (x *GetLoadRequest) Reset() {
 	*x = GetLoadRequest{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[24]
+	mi := &file_grove_v1_cluster_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2079,7 +2171,7 @@ func (x *GetLoadRequest) String() string {
 func (*GetLoadRequest) ProtoMessage() {}
 
 func (x *GetLoadRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[24]
+	mi := &file_grove_v1_cluster_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2092,7 +2184,7 @@ func (x *GetLoadRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetLoadRequest.ProtoReflect.Descriptor instead.
 func (*GetLoadRequest) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{24}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *GetLoadRequest) GetTenant() string {
@@ -2123,7 +2215,7 @@ type GetLoadResponse struct {
 
 func (x *GetLoadResponse) Reset() {
 	*x = GetLoadResponse{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[25]
+	mi := &file_grove_v1_cluster_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2135,7 +2227,7 @@ func (x *GetLoadResponse) String() string {
 func (*GetLoadResponse) ProtoMessage() {}
 
 func (x *GetLoadResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[25]
+	mi := &file_grove_v1_cluster_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2148,7 +2240,7 @@ func (x *GetLoadResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetLoadResponse.ProtoReflect.Descriptor instead.
 func (*GetLoadResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{25}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *GetLoadResponse) GetHeader() *ResponseHeader {
@@ -2219,7 +2311,7 @@ type LoadShare struct {
 
 func (x *LoadShare) Reset() {
 	*x = LoadShare{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[26]
+	mi := &file_grove_v1_cluster_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2231,7 +2323,7 @@ func (x *LoadShare) String() string {
 func (*LoadShare) ProtoMessage() {}
 
 func (x *LoadShare) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[26]
+	mi := &file_grove_v1_cluster_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2244,7 +2336,7 @@ func (x *LoadShare) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LoadShare.ProtoReflect.Descriptor instead.
 func (*LoadShare) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{26}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *LoadShare) GetName() string {
@@ -2335,7 +2427,7 @@ type ListAuditRecordsRequest struct {
 
 func (x *ListAuditRecordsRequest) Reset() {
 	*x = ListAuditRecordsRequest{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[27]
+	mi := &file_grove_v1_cluster_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2347,7 +2439,7 @@ func (x *ListAuditRecordsRequest) String() string {
 func (*ListAuditRecordsRequest) ProtoMessage() {}
 
 func (x *ListAuditRecordsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[27]
+	mi := &file_grove_v1_cluster_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2360,7 +2452,7 @@ func (x *ListAuditRecordsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListAuditRecordsRequest.ProtoReflect.Descriptor instead.
 func (*ListAuditRecordsRequest) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{27}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *ListAuditRecordsRequest) GetPath() string {
@@ -2460,7 +2552,7 @@ type ListAuditRecordsResponse struct {
 
 func (x *ListAuditRecordsResponse) Reset() {
 	*x = ListAuditRecordsResponse{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[28]
+	mi := &file_grove_v1_cluster_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2472,7 +2564,7 @@ func (x *ListAuditRecordsResponse) String() string {
 func (*ListAuditRecordsResponse) ProtoMessage() {}
 
 func (x *ListAuditRecordsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[28]
+	mi := &file_grove_v1_cluster_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2485,7 +2577,7 @@ func (x *ListAuditRecordsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListAuditRecordsResponse.ProtoReflect.Descriptor instead.
 func (*ListAuditRecordsResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{28}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *ListAuditRecordsResponse) GetHeader() *ResponseHeader {
@@ -2566,7 +2658,7 @@ type AuditRecord struct {
 
 func (x *AuditRecord) Reset() {
 	*x = AuditRecord{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[29]
+	mi := &file_grove_v1_cluster_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2578,7 +2670,7 @@ func (x *AuditRecord) String() string {
 func (*AuditRecord) ProtoMessage() {}
 
 func (x *AuditRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[29]
+	mi := &file_grove_v1_cluster_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2591,7 +2683,7 @@ func (x *AuditRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditRecord.ProtoReflect.Descriptor instead.
 func (*AuditRecord) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{29}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *AuditRecord) GetTimeMs() int64 {
@@ -2705,7 +2797,7 @@ type LimitReached struct {
 
 func (x *LimitReached) Reset() {
 	*x = LimitReached{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[30]
+	mi := &file_grove_v1_cluster_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2717,7 +2809,7 @@ func (x *LimitReached) String() string {
 func (*LimitReached) ProtoMessage() {}
 
 func (x *LimitReached) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[30]
+	mi := &file_grove_v1_cluster_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2730,7 +2822,7 @@ func (x *LimitReached) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LimitReached.ProtoReflect.Descriptor instead.
 func (*LimitReached) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{30}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *LimitReached) GetLimit() string {
@@ -2763,7 +2855,7 @@ type OpenPort struct {
 
 func (x *OpenPort) Reset() {
 	*x = OpenPort{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[31]
+	mi := &file_grove_v1_cluster_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2775,7 +2867,7 @@ func (x *OpenPort) String() string {
 func (*OpenPort) ProtoMessage() {}
 
 func (x *OpenPort) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[31]
+	mi := &file_grove_v1_cluster_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2788,7 +2880,7 @@ func (x *OpenPort) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenPort.ProtoReflect.Descriptor instead.
 func (*OpenPort) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{31}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *OpenPort) GetName() string {
@@ -2824,7 +2916,7 @@ type BackupRequest struct {
 
 func (x *BackupRequest) Reset() {
 	*x = BackupRequest{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[32]
+	mi := &file_grove_v1_cluster_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2836,7 +2928,7 @@ func (x *BackupRequest) String() string {
 func (*BackupRequest) ProtoMessage() {}
 
 func (x *BackupRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[32]
+	mi := &file_grove_v1_cluster_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2849,7 +2941,7 @@ func (x *BackupRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupRequest.ProtoReflect.Descriptor instead.
 func (*BackupRequest) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{32}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *BackupRequest) GetStale() bool {
@@ -2876,7 +2968,7 @@ type BackupResponse struct {
 
 func (x *BackupResponse) Reset() {
 	*x = BackupResponse{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[33]
+	mi := &file_grove_v1_cluster_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2888,7 +2980,7 @@ func (x *BackupResponse) String() string {
 func (*BackupResponse) ProtoMessage() {}
 
 func (x *BackupResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[33]
+	mi := &file_grove_v1_cluster_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2901,7 +2993,7 @@ func (x *BackupResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupResponse.ProtoReflect.Descriptor instead.
 func (*BackupResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{33}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *BackupResponse) GetPart() isBackupResponse_Part {
@@ -2980,7 +3072,7 @@ type BackupSummary struct {
 
 func (x *BackupSummary) Reset() {
 	*x = BackupSummary{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[34]
+	mi := &file_grove_v1_cluster_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2992,7 +3084,7 @@ func (x *BackupSummary) String() string {
 func (*BackupSummary) ProtoMessage() {}
 
 func (x *BackupSummary) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[34]
+	mi := &file_grove_v1_cluster_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3005,7 +3097,7 @@ func (x *BackupSummary) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupSummary.ProtoReflect.Descriptor instead.
 func (*BackupSummary) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{34}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *BackupSummary) GetBytes() int64 {
@@ -3045,7 +3137,7 @@ type FinishUpgradeRequest struct {
 
 func (x *FinishUpgradeRequest) Reset() {
 	*x = FinishUpgradeRequest{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[35]
+	mi := &file_grove_v1_cluster_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3057,7 +3149,7 @@ func (x *FinishUpgradeRequest) String() string {
 func (*FinishUpgradeRequest) ProtoMessage() {}
 
 func (x *FinishUpgradeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[35]
+	mi := &file_grove_v1_cluster_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3070,7 +3162,7 @@ func (x *FinishUpgradeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FinishUpgradeRequest.ProtoReflect.Descriptor instead.
 func (*FinishUpgradeRequest) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{35}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{37}
 }
 
 // The state of an upgrade.
@@ -3090,7 +3182,7 @@ type FinishUpgradeResponse struct {
 
 func (x *FinishUpgradeResponse) Reset() {
 	*x = FinishUpgradeResponse{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[36]
+	mi := &file_grove_v1_cluster_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3102,7 +3194,7 @@ func (x *FinishUpgradeResponse) String() string {
 func (*FinishUpgradeResponse) ProtoMessage() {}
 
 func (x *FinishUpgradeResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[36]
+	mi := &file_grove_v1_cluster_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3115,7 +3207,7 @@ func (x *FinishUpgradeResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FinishUpgradeResponse.ProtoReflect.Descriptor instead.
 func (*FinishUpgradeResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{36}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *FinishUpgradeResponse) GetHeader() *ResponseHeader {
@@ -3159,7 +3251,7 @@ type KnownLevel struct {
 
 func (x *KnownLevel) Reset() {
 	*x = KnownLevel{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[37]
+	mi := &file_grove_v1_cluster_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3171,7 +3263,7 @@ func (x *KnownLevel) String() string {
 func (*KnownLevel) ProtoMessage() {}
 
 func (x *KnownLevel) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[37]
+	mi := &file_grove_v1_cluster_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3184,7 +3276,7 @@ func (x *KnownLevel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KnownLevel.ProtoReflect.Descriptor instead.
 func (*KnownLevel) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{37}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *KnownLevel) GetMember() string {
@@ -3258,7 +3350,11 @@ const file_grove_v1_cluster_proto_rawDesc = "" +
 	"\x05force\x18\x04 \x01(\bR\x05force\"u\n" +
 	"\x15ReplaceMemberResponse\x120\n" +
 	"\x06header\x18\x01 \x01(\v2\x18.grove.v1.ResponseHeaderR\x06header\x12*\n" +
-	"\amembers\x18\x02 \x03(\v2\x10.grove.v1.MemberR\amembers\"+\n" +
+	"\amembers\x18\x02 \x03(\v2\x10.grove.v1.MemberR\amembers\"\x15\n" +
+	"\x13InitEnsembleRequest\"b\n" +
+	"\x14InitEnsembleResponse\x120\n" +
+	"\x06header\x18\x01 \x01(\v2\x18.grove.v1.ResponseHeaderR\x06header\x12\x18\n" +
+	"\acreated\x18\x02 \x01(\bR\acreated\"+\n" +
 	"\x19TransferLeadershipRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\"f\n" +
 	"\x1aTransferLeadershipResponse\x120\n" +
@@ -3466,13 +3562,14 @@ const file_grove_v1_cluster_proto_rawDesc = "" +
 	"CheckDepth\x12\x1b\n" +
 	"\x17CHECK_DEPTH_UNSPECIFIED\x10\x00\x12\x15\n" +
 	"\x11CHECK_DEPTH_QUICK\x10\x01\x12\x14\n" +
-	"\x10CHECK_DEPTH_FULL\x10\x022\xe8\x06\n" +
+	"\x10CHECK_DEPTH_FULL\x10\x022\xb7\a\n" +
 	"\x0eClusterService\x12D\n" +
 	"\tGetStatus\x12\x1a.grove.v1.GetStatusRequest\x1a\x1b.grove.v1.GetStatusResponse\x12=\n" +
 	"\x06Backup\x12\x17.grove.v1.BackupRequest\x1a\x18.grove.v1.BackupResponse0\x01\x12P\n" +
 	"\rFinishUpgrade\x12\x1e.grove.v1.FinishUpgradeRequest\x1a\x1f.grove.v1.FinishUpgradeResponse\x12>\n" +
 	"\aGetLoad\x12\x18.grove.v1.GetLoadRequest\x1a\x19.grove.v1.GetLoadResponse\x12Y\n" +
-	"\x10ListAuditRecords\x12!.grove.v1.ListAuditRecordsRequest\x1a\".grove.v1.ListAuditRecordsResponse\x12J\n" +
+	"\x10ListAuditRecords\x12!.grove.v1.ListAuditRecordsRequest\x1a\".grove.v1.ListAuditRecordsResponse\x12M\n" +
+	"\fInitEnsemble\x12\x1d.grove.v1.InitEnsembleRequest\x1a\x1e.grove.v1.InitEnsembleResponse\x12J\n" +
 	"\vListMembers\x12\x1c.grove.v1.ListMembersRequest\x1a\x1d.grove.v1.ListMembersResponse\x12D\n" +
 	"\tAddMember\x12\x1a.grove.v1.AddMemberRequest\x1a\x1b.grove.v1.AddMemberResponse\x12P\n" +
 	"\rPromoteMember\x12\x1e.grove.v1.PromoteMemberRequest\x1a\x1f.grove.v1.PromoteMemberResponse\x12M\n" +
@@ -3494,7 +3591,7 @@ func file_grove_v1_cluster_proto_rawDescGZIP() []byte {
 }
 
 var file_grove_v1_cluster_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
-var file_grove_v1_cluster_proto_msgTypes = make([]protoimpl.MessageInfo, 38)
+var file_grove_v1_cluster_proto_msgTypes = make([]protoimpl.MessageInfo, 40)
 var file_grove_v1_cluster_proto_goTypes = []any{
 	(Role)(0),                          // 0: grove.v1.Role
 	(CheckDepth)(0),                    // 1: grove.v1.CheckDepth
@@ -3511,120 +3608,125 @@ var file_grove_v1_cluster_proto_goTypes = []any{
 	(*RemoveMemberResponse)(nil),       // 12: grove.v1.RemoveMemberResponse
 	(*ReplaceMemberRequest)(nil),       // 13: grove.v1.ReplaceMemberRequest
 	(*ReplaceMemberResponse)(nil),      // 14: grove.v1.ReplaceMemberResponse
-	(*TransferLeadershipRequest)(nil),  // 15: grove.v1.TransferLeadershipRequest
-	(*TransferLeadershipResponse)(nil), // 16: grove.v1.TransferLeadershipResponse
-	(*GetStatusResponse)(nil),          // 17: grove.v1.GetStatusResponse
-	(*Capacity)(nil),                   // 18: grove.v1.Capacity
-	(*MemberChecks)(nil),               // 19: grove.v1.MemberChecks
-	(*MemberLink)(nil),                 // 20: grove.v1.MemberLink
-	(*StartProblem)(nil),               // 21: grove.v1.StartProblem
-	(*CertificateExpiry)(nil),          // 22: grove.v1.CertificateExpiry
-	(*MemberSetup)(nil),                // 23: grove.v1.MemberSetup
-	(*HistoryReach)(nil),               // 24: grove.v1.HistoryReach
-	(*Health)(nil),                     // 25: grove.v1.Health
-	(*GetLoadRequest)(nil),             // 26: grove.v1.GetLoadRequest
-	(*GetLoadResponse)(nil),            // 27: grove.v1.GetLoadResponse
-	(*LoadShare)(nil),                  // 28: grove.v1.LoadShare
-	(*ListAuditRecordsRequest)(nil),    // 29: grove.v1.ListAuditRecordsRequest
-	(*ListAuditRecordsResponse)(nil),   // 30: grove.v1.ListAuditRecordsResponse
-	(*AuditRecord)(nil),                // 31: grove.v1.AuditRecord
-	(*LimitReached)(nil),               // 32: grove.v1.LimitReached
-	(*OpenPort)(nil),                   // 33: grove.v1.OpenPort
-	(*BackupRequest)(nil),              // 34: grove.v1.BackupRequest
-	(*BackupResponse)(nil),             // 35: grove.v1.BackupResponse
-	(*BackupSummary)(nil),              // 36: grove.v1.BackupSummary
-	(*FinishUpgradeRequest)(nil),       // 37: grove.v1.FinishUpgradeRequest
-	(*FinishUpgradeResponse)(nil),      // 38: grove.v1.FinishUpgradeResponse
-	(*KnownLevel)(nil),                 // 39: grove.v1.KnownLevel
-	(*durationpb.Duration)(nil),        // 40: google.protobuf.Duration
-	(*ResponseHeader)(nil),             // 41: grove.v1.ResponseHeader
-	(*ZoneAdvice)(nil),                 // 42: grove.v1.ZoneAdvice
-	(*Identity)(nil),                   // 43: grove.v1.Identity
+	(*InitEnsembleRequest)(nil),        // 15: grove.v1.InitEnsembleRequest
+	(*InitEnsembleResponse)(nil),       // 16: grove.v1.InitEnsembleResponse
+	(*TransferLeadershipRequest)(nil),  // 17: grove.v1.TransferLeadershipRequest
+	(*TransferLeadershipResponse)(nil), // 18: grove.v1.TransferLeadershipResponse
+	(*GetStatusResponse)(nil),          // 19: grove.v1.GetStatusResponse
+	(*Capacity)(nil),                   // 20: grove.v1.Capacity
+	(*MemberChecks)(nil),               // 21: grove.v1.MemberChecks
+	(*MemberLink)(nil),                 // 22: grove.v1.MemberLink
+	(*StartProblem)(nil),               // 23: grove.v1.StartProblem
+	(*CertificateExpiry)(nil),          // 24: grove.v1.CertificateExpiry
+	(*MemberSetup)(nil),                // 25: grove.v1.MemberSetup
+	(*HistoryReach)(nil),               // 26: grove.v1.HistoryReach
+	(*Health)(nil),                     // 27: grove.v1.Health
+	(*GetLoadRequest)(nil),             // 28: grove.v1.GetLoadRequest
+	(*GetLoadResponse)(nil),            // 29: grove.v1.GetLoadResponse
+	(*LoadShare)(nil),                  // 30: grove.v1.LoadShare
+	(*ListAuditRecordsRequest)(nil),    // 31: grove.v1.ListAuditRecordsRequest
+	(*ListAuditRecordsResponse)(nil),   // 32: grove.v1.ListAuditRecordsResponse
+	(*AuditRecord)(nil),                // 33: grove.v1.AuditRecord
+	(*LimitReached)(nil),               // 34: grove.v1.LimitReached
+	(*OpenPort)(nil),                   // 35: grove.v1.OpenPort
+	(*BackupRequest)(nil),              // 36: grove.v1.BackupRequest
+	(*BackupResponse)(nil),             // 37: grove.v1.BackupResponse
+	(*BackupSummary)(nil),              // 38: grove.v1.BackupSummary
+	(*FinishUpgradeRequest)(nil),       // 39: grove.v1.FinishUpgradeRequest
+	(*FinishUpgradeResponse)(nil),      // 40: grove.v1.FinishUpgradeResponse
+	(*KnownLevel)(nil),                 // 41: grove.v1.KnownLevel
+	(*durationpb.Duration)(nil),        // 42: google.protobuf.Duration
+	(*ResponseHeader)(nil),             // 43: grove.v1.ResponseHeader
+	(*ZoneAdvice)(nil),                 // 44: grove.v1.ZoneAdvice
+	(*Identity)(nil),                   // 45: grove.v1.Identity
 }
 var file_grove_v1_cluster_proto_depIdxs = []int32{
 	1,  // 0: grove.v1.GetStatusRequest.checks:type_name -> grove.v1.CheckDepth
 	3,  // 1: grove.v1.MemberProgress.member:type_name -> grove.v1.Member
-	40, // 2: grove.v1.MemberProgress.silence:type_name -> google.protobuf.Duration
-	41, // 3: grove.v1.ListMembersResponse.header:type_name -> grove.v1.ResponseHeader
+	42, // 2: grove.v1.MemberProgress.silence:type_name -> google.protobuf.Duration
+	43, // 3: grove.v1.ListMembersResponse.header:type_name -> grove.v1.ResponseHeader
 	4,  // 4: grove.v1.ListMembersResponse.members:type_name -> grove.v1.MemberProgress
 	3,  // 5: grove.v1.AddMemberRequest.member:type_name -> grove.v1.Member
-	40, // 6: grove.v1.AddMemberRequest.catch_up_timeout:type_name -> google.protobuf.Duration
-	41, // 7: grove.v1.AddMemberResponse.header:type_name -> grove.v1.ResponseHeader
+	42, // 6: grove.v1.AddMemberRequest.catch_up_timeout:type_name -> google.protobuf.Duration
+	43, // 7: grove.v1.AddMemberResponse.header:type_name -> grove.v1.ResponseHeader
 	3,  // 8: grove.v1.AddMemberResponse.members:type_name -> grove.v1.Member
-	40, // 9: grove.v1.PromoteMemberRequest.catch_up_timeout:type_name -> google.protobuf.Duration
-	41, // 10: grove.v1.PromoteMemberResponse.header:type_name -> grove.v1.ResponseHeader
+	42, // 9: grove.v1.PromoteMemberRequest.catch_up_timeout:type_name -> google.protobuf.Duration
+	43, // 10: grove.v1.PromoteMemberResponse.header:type_name -> grove.v1.ResponseHeader
 	3,  // 11: grove.v1.PromoteMemberResponse.members:type_name -> grove.v1.Member
-	41, // 12: grove.v1.RemoveMemberResponse.header:type_name -> grove.v1.ResponseHeader
+	43, // 12: grove.v1.RemoveMemberResponse.header:type_name -> grove.v1.ResponseHeader
 	3,  // 13: grove.v1.RemoveMemberResponse.members:type_name -> grove.v1.Member
 	3,  // 14: grove.v1.ReplaceMemberRequest.member:type_name -> grove.v1.Member
-	40, // 15: grove.v1.ReplaceMemberRequest.catch_up_timeout:type_name -> google.protobuf.Duration
-	41, // 16: grove.v1.ReplaceMemberResponse.header:type_name -> grove.v1.ResponseHeader
+	42, // 15: grove.v1.ReplaceMemberRequest.catch_up_timeout:type_name -> google.protobuf.Duration
+	43, // 16: grove.v1.ReplaceMemberResponse.header:type_name -> grove.v1.ResponseHeader
 	3,  // 17: grove.v1.ReplaceMemberResponse.members:type_name -> grove.v1.Member
-	41, // 18: grove.v1.TransferLeadershipResponse.header:type_name -> grove.v1.ResponseHeader
-	41, // 19: grove.v1.GetStatusResponse.header:type_name -> grove.v1.ResponseHeader
-	3,  // 20: grove.v1.GetStatusResponse.members:type_name -> grove.v1.Member
-	0,  // 21: grove.v1.GetStatusResponse.role:type_name -> grove.v1.Role
-	40, // 22: grove.v1.GetStatusResponse.process_cpu_time:type_name -> google.protobuf.Duration
-	40, // 23: grove.v1.GetStatusResponse.uptime:type_name -> google.protobuf.Duration
-	33, // 24: grove.v1.GetStatusResponse.open_ports:type_name -> grove.v1.OpenPort
-	25, // 25: grove.v1.GetStatusResponse.health:type_name -> grove.v1.Health
-	24, // 26: grove.v1.GetStatusResponse.history:type_name -> grove.v1.HistoryReach
-	42, // 27: grove.v1.GetStatusResponse.zone_advice:type_name -> grove.v1.ZoneAdvice
-	23, // 28: grove.v1.GetStatusResponse.setup:type_name -> grove.v1.MemberSetup
-	19, // 29: grove.v1.GetStatusResponse.checks:type_name -> grove.v1.MemberChecks
-	18, // 30: grove.v1.GetStatusResponse.capacities:type_name -> grove.v1.Capacity
-	20, // 31: grove.v1.MemberChecks.links:type_name -> grove.v1.MemberLink
-	21, // 32: grove.v1.MemberChecks.start_problems:type_name -> grove.v1.StartProblem
-	3,  // 33: grove.v1.MemberChecks.addresses_after_restart:type_name -> grove.v1.Member
-	22, // 34: grove.v1.MemberChecks.certificates:type_name -> grove.v1.CertificateExpiry
-	3,  // 35: grove.v1.MemberLink.to:type_name -> grove.v1.Member
-	40, // 36: grove.v1.CertificateExpiry.remaining:type_name -> google.protobuf.Duration
-	40, // 37: grove.v1.Health.period:type_name -> google.protobuf.Duration
-	32, // 38: grove.v1.Health.limits:type_name -> grove.v1.LimitReached
-	40, // 39: grove.v1.Health.disk_stalled:type_name -> google.protobuf.Duration
-	40, // 40: grove.v1.Health.certificate_remaining:type_name -> google.protobuf.Duration
-	40, // 41: grove.v1.Health.backup_age:type_name -> google.protobuf.Duration
-	40, // 42: grove.v1.Health.backup_interval:type_name -> google.protobuf.Duration
-	41, // 43: grove.v1.GetLoadResponse.header:type_name -> grove.v1.ResponseHeader
-	40, // 44: grove.v1.GetLoadResponse.period:type_name -> google.protobuf.Duration
-	28, // 45: grove.v1.GetLoadResponse.all:type_name -> grove.v1.LoadShare
-	28, // 46: grove.v1.GetLoadResponse.clients:type_name -> grove.v1.LoadShare
-	28, // 47: grove.v1.GetLoadResponse.paths:type_name -> grove.v1.LoadShare
-	28, // 48: grove.v1.GetLoadResponse.operations:type_name -> grove.v1.LoadShare
-	41, // 49: grove.v1.ListAuditRecordsResponse.header:type_name -> grove.v1.ResponseHeader
-	31, // 50: grove.v1.ListAuditRecordsResponse.records:type_name -> grove.v1.AuditRecord
-	43, // 51: grove.v1.AuditRecord.identities:type_name -> grove.v1.Identity
-	41, // 52: grove.v1.BackupResponse.header:type_name -> grove.v1.ResponseHeader
-	36, // 53: grove.v1.BackupResponse.summary:type_name -> grove.v1.BackupSummary
-	41, // 54: grove.v1.FinishUpgradeResponse.header:type_name -> grove.v1.ResponseHeader
-	39, // 55: grove.v1.FinishUpgradeResponse.members:type_name -> grove.v1.KnownLevel
-	2,  // 56: grove.v1.ClusterService.GetStatus:input_type -> grove.v1.GetStatusRequest
-	34, // 57: grove.v1.ClusterService.Backup:input_type -> grove.v1.BackupRequest
-	37, // 58: grove.v1.ClusterService.FinishUpgrade:input_type -> grove.v1.FinishUpgradeRequest
-	26, // 59: grove.v1.ClusterService.GetLoad:input_type -> grove.v1.GetLoadRequest
-	29, // 60: grove.v1.ClusterService.ListAuditRecords:input_type -> grove.v1.ListAuditRecordsRequest
-	5,  // 61: grove.v1.ClusterService.ListMembers:input_type -> grove.v1.ListMembersRequest
-	7,  // 62: grove.v1.ClusterService.AddMember:input_type -> grove.v1.AddMemberRequest
-	9,  // 63: grove.v1.ClusterService.PromoteMember:input_type -> grove.v1.PromoteMemberRequest
-	11, // 64: grove.v1.ClusterService.RemoveMember:input_type -> grove.v1.RemoveMemberRequest
-	13, // 65: grove.v1.ClusterService.ReplaceMember:input_type -> grove.v1.ReplaceMemberRequest
-	15, // 66: grove.v1.ClusterService.TransferLeadership:input_type -> grove.v1.TransferLeadershipRequest
-	17, // 67: grove.v1.ClusterService.GetStatus:output_type -> grove.v1.GetStatusResponse
-	35, // 68: grove.v1.ClusterService.Backup:output_type -> grove.v1.BackupResponse
-	38, // 69: grove.v1.ClusterService.FinishUpgrade:output_type -> grove.v1.FinishUpgradeResponse
-	27, // 70: grove.v1.ClusterService.GetLoad:output_type -> grove.v1.GetLoadResponse
-	30, // 71: grove.v1.ClusterService.ListAuditRecords:output_type -> grove.v1.ListAuditRecordsResponse
-	6,  // 72: grove.v1.ClusterService.ListMembers:output_type -> grove.v1.ListMembersResponse
-	8,  // 73: grove.v1.ClusterService.AddMember:output_type -> grove.v1.AddMemberResponse
-	10, // 74: grove.v1.ClusterService.PromoteMember:output_type -> grove.v1.PromoteMemberResponse
-	12, // 75: grove.v1.ClusterService.RemoveMember:output_type -> grove.v1.RemoveMemberResponse
-	14, // 76: grove.v1.ClusterService.ReplaceMember:output_type -> grove.v1.ReplaceMemberResponse
-	16, // 77: grove.v1.ClusterService.TransferLeadership:output_type -> grove.v1.TransferLeadershipResponse
-	67, // [67:78] is the sub-list for method output_type
-	56, // [56:67] is the sub-list for method input_type
-	56, // [56:56] is the sub-list for extension type_name
-	56, // [56:56] is the sub-list for extension extendee
-	0,  // [0:56] is the sub-list for field type_name
+	43, // 18: grove.v1.InitEnsembleResponse.header:type_name -> grove.v1.ResponseHeader
+	43, // 19: grove.v1.TransferLeadershipResponse.header:type_name -> grove.v1.ResponseHeader
+	43, // 20: grove.v1.GetStatusResponse.header:type_name -> grove.v1.ResponseHeader
+	3,  // 21: grove.v1.GetStatusResponse.members:type_name -> grove.v1.Member
+	0,  // 22: grove.v1.GetStatusResponse.role:type_name -> grove.v1.Role
+	42, // 23: grove.v1.GetStatusResponse.process_cpu_time:type_name -> google.protobuf.Duration
+	42, // 24: grove.v1.GetStatusResponse.uptime:type_name -> google.protobuf.Duration
+	35, // 25: grove.v1.GetStatusResponse.open_ports:type_name -> grove.v1.OpenPort
+	27, // 26: grove.v1.GetStatusResponse.health:type_name -> grove.v1.Health
+	26, // 27: grove.v1.GetStatusResponse.history:type_name -> grove.v1.HistoryReach
+	44, // 28: grove.v1.GetStatusResponse.zone_advice:type_name -> grove.v1.ZoneAdvice
+	25, // 29: grove.v1.GetStatusResponse.setup:type_name -> grove.v1.MemberSetup
+	21, // 30: grove.v1.GetStatusResponse.checks:type_name -> grove.v1.MemberChecks
+	20, // 31: grove.v1.GetStatusResponse.capacities:type_name -> grove.v1.Capacity
+	22, // 32: grove.v1.MemberChecks.links:type_name -> grove.v1.MemberLink
+	23, // 33: grove.v1.MemberChecks.start_problems:type_name -> grove.v1.StartProblem
+	3,  // 34: grove.v1.MemberChecks.addresses_after_restart:type_name -> grove.v1.Member
+	24, // 35: grove.v1.MemberChecks.certificates:type_name -> grove.v1.CertificateExpiry
+	3,  // 36: grove.v1.MemberLink.to:type_name -> grove.v1.Member
+	42, // 37: grove.v1.CertificateExpiry.remaining:type_name -> google.protobuf.Duration
+	42, // 38: grove.v1.Health.period:type_name -> google.protobuf.Duration
+	34, // 39: grove.v1.Health.limits:type_name -> grove.v1.LimitReached
+	42, // 40: grove.v1.Health.disk_stalled:type_name -> google.protobuf.Duration
+	42, // 41: grove.v1.Health.certificate_remaining:type_name -> google.protobuf.Duration
+	42, // 42: grove.v1.Health.backup_age:type_name -> google.protobuf.Duration
+	42, // 43: grove.v1.Health.backup_interval:type_name -> google.protobuf.Duration
+	43, // 44: grove.v1.GetLoadResponse.header:type_name -> grove.v1.ResponseHeader
+	42, // 45: grove.v1.GetLoadResponse.period:type_name -> google.protobuf.Duration
+	30, // 46: grove.v1.GetLoadResponse.all:type_name -> grove.v1.LoadShare
+	30, // 47: grove.v1.GetLoadResponse.clients:type_name -> grove.v1.LoadShare
+	30, // 48: grove.v1.GetLoadResponse.paths:type_name -> grove.v1.LoadShare
+	30, // 49: grove.v1.GetLoadResponse.operations:type_name -> grove.v1.LoadShare
+	43, // 50: grove.v1.ListAuditRecordsResponse.header:type_name -> grove.v1.ResponseHeader
+	33, // 51: grove.v1.ListAuditRecordsResponse.records:type_name -> grove.v1.AuditRecord
+	45, // 52: grove.v1.AuditRecord.identities:type_name -> grove.v1.Identity
+	43, // 53: grove.v1.BackupResponse.header:type_name -> grove.v1.ResponseHeader
+	38, // 54: grove.v1.BackupResponse.summary:type_name -> grove.v1.BackupSummary
+	43, // 55: grove.v1.FinishUpgradeResponse.header:type_name -> grove.v1.ResponseHeader
+	41, // 56: grove.v1.FinishUpgradeResponse.members:type_name -> grove.v1.KnownLevel
+	2,  // 57: grove.v1.ClusterService.GetStatus:input_type -> grove.v1.GetStatusRequest
+	36, // 58: grove.v1.ClusterService.Backup:input_type -> grove.v1.BackupRequest
+	39, // 59: grove.v1.ClusterService.FinishUpgrade:input_type -> grove.v1.FinishUpgradeRequest
+	28, // 60: grove.v1.ClusterService.GetLoad:input_type -> grove.v1.GetLoadRequest
+	31, // 61: grove.v1.ClusterService.ListAuditRecords:input_type -> grove.v1.ListAuditRecordsRequest
+	15, // 62: grove.v1.ClusterService.InitEnsemble:input_type -> grove.v1.InitEnsembleRequest
+	5,  // 63: grove.v1.ClusterService.ListMembers:input_type -> grove.v1.ListMembersRequest
+	7,  // 64: grove.v1.ClusterService.AddMember:input_type -> grove.v1.AddMemberRequest
+	9,  // 65: grove.v1.ClusterService.PromoteMember:input_type -> grove.v1.PromoteMemberRequest
+	11, // 66: grove.v1.ClusterService.RemoveMember:input_type -> grove.v1.RemoveMemberRequest
+	13, // 67: grove.v1.ClusterService.ReplaceMember:input_type -> grove.v1.ReplaceMemberRequest
+	17, // 68: grove.v1.ClusterService.TransferLeadership:input_type -> grove.v1.TransferLeadershipRequest
+	19, // 69: grove.v1.ClusterService.GetStatus:output_type -> grove.v1.GetStatusResponse
+	37, // 70: grove.v1.ClusterService.Backup:output_type -> grove.v1.BackupResponse
+	40, // 71: grove.v1.ClusterService.FinishUpgrade:output_type -> grove.v1.FinishUpgradeResponse
+	29, // 72: grove.v1.ClusterService.GetLoad:output_type -> grove.v1.GetLoadResponse
+	32, // 73: grove.v1.ClusterService.ListAuditRecords:output_type -> grove.v1.ListAuditRecordsResponse
+	16, // 74: grove.v1.ClusterService.InitEnsemble:output_type -> grove.v1.InitEnsembleResponse
+	6,  // 75: grove.v1.ClusterService.ListMembers:output_type -> grove.v1.ListMembersResponse
+	8,  // 76: grove.v1.ClusterService.AddMember:output_type -> grove.v1.AddMemberResponse
+	10, // 77: grove.v1.ClusterService.PromoteMember:output_type -> grove.v1.PromoteMemberResponse
+	12, // 78: grove.v1.ClusterService.RemoveMember:output_type -> grove.v1.RemoveMemberResponse
+	14, // 79: grove.v1.ClusterService.ReplaceMember:output_type -> grove.v1.ReplaceMemberResponse
+	18, // 80: grove.v1.ClusterService.TransferLeadership:output_type -> grove.v1.TransferLeadershipResponse
+	69, // [69:81] is the sub-list for method output_type
+	57, // [57:69] is the sub-list for method input_type
+	57, // [57:57] is the sub-list for extension type_name
+	57, // [57:57] is the sub-list for extension extendee
+	0,  // [0:57] is the sub-list for field type_name
 }
 
 func init() { file_grove_v1_cluster_proto_init() }
@@ -3634,10 +3736,10 @@ func file_grove_v1_cluster_proto_init() {
 	}
 	file_grove_v1_common_proto_init()
 	file_grove_v1_cluster_proto_msgTypes[2].OneofWrappers = []any{}
-	file_grove_v1_cluster_proto_msgTypes[18].OneofWrappers = []any{}
-	file_grove_v1_cluster_proto_msgTypes[23].OneofWrappers = []any{}
-	file_grove_v1_cluster_proto_msgTypes[26].OneofWrappers = []any{}
-	file_grove_v1_cluster_proto_msgTypes[33].OneofWrappers = []any{
+	file_grove_v1_cluster_proto_msgTypes[20].OneofWrappers = []any{}
+	file_grove_v1_cluster_proto_msgTypes[25].OneofWrappers = []any{}
+	file_grove_v1_cluster_proto_msgTypes[28].OneofWrappers = []any{}
+	file_grove_v1_cluster_proto_msgTypes[35].OneofWrappers = []any{
 		(*BackupResponse_Header)(nil),
 		(*BackupResponse_Data)(nil),
 		(*BackupResponse_Summary)(nil),
@@ -3648,7 +3750,7 @@ func file_grove_v1_cluster_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_grove_v1_cluster_proto_rawDesc), len(file_grove_v1_cluster_proto_rawDesc)),
 			NumEnums:      2,
-			NumMessages:   38,
+			NumMessages:   40,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

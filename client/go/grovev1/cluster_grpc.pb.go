@@ -25,6 +25,7 @@ const (
 	ClusterService_FinishUpgrade_FullMethodName      = "/grove.v1.ClusterService/FinishUpgrade"
 	ClusterService_GetLoad_FullMethodName            = "/grove.v1.ClusterService/GetLoad"
 	ClusterService_ListAuditRecords_FullMethodName   = "/grove.v1.ClusterService/ListAuditRecords"
+	ClusterService_InitEnsemble_FullMethodName       = "/grove.v1.ClusterService/InitEnsemble"
 	ClusterService_ListMembers_FullMethodName        = "/grove.v1.ClusterService/ListMembers"
 	ClusterService_AddMember_FullMethodName          = "/grove.v1.ClusterService/AddMember"
 	ClusterService_PromoteMember_FullMethodName      = "/grove.v1.ClusterService/PromoteMember"
@@ -63,6 +64,11 @@ type ClusterServiceClient interface {
 	// complete log. Works without a leader. Needs the duty OBSERVE; a tenant's owner sees only that tenant's records.
 	// Errors: NO_AUTH, BAD_ARGUMENTS, and OVERLOADED when too many other searches are running at this member.
 	ListAuditRecords(ctx context.Context, in *ListAuditRecordsRequest, opts ...grpc.CallOption) (*ListAuditRecordsResponse, error)
+	// Creates the ensemble from members that wait with empty data directories. Changes nothing if it exists, and needs no
+	// leader. If the member requires authentication or has `bootstrap.closed.path`, the caller must be the operator, the
+	// superuser or `first.administrator`. Errors: NO_AUTH; NO_LEADER until all initial members respond; BAD_ARGUMENTS
+	// unless there are 1, 3 or 5 of them; MEMBER_NOT_READY when the member cannot start.
+	InitEnsemble(ctx context.Context, in *InitEnsembleRequest, opts ...grpc.CallOption) (*InitEnsembleResponse, error)
 	// Lists the members and their replication progress. Without a leader, the responding member reports its local view.
 	ListMembers(ctx context.Context, in *ListMembersRequest, opts ...grpc.CallOption) (*ListMembersResponse, error)
 	// Adds a member, which must have been started with `join`. It has no vote until it is promoted. The response arrives
@@ -144,6 +150,16 @@ func (c *clusterServiceClient) ListAuditRecords(ctx context.Context, in *ListAud
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(ListAuditRecordsResponse)
 	err := c.cc.Invoke(ctx, ClusterService_ListAuditRecords_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *clusterServiceClient) InitEnsemble(ctx context.Context, in *InitEnsembleRequest, opts ...grpc.CallOption) (*InitEnsembleResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(InitEnsembleResponse)
+	err := c.cc.Invoke(ctx, ClusterService_InitEnsemble_FullMethodName, in, out, cOpts...)
 	if err != nil {
 		return nil, err
 	}
@@ -240,6 +256,11 @@ type ClusterServiceServer interface {
 	// complete log. Works without a leader. Needs the duty OBSERVE; a tenant's owner sees only that tenant's records.
 	// Errors: NO_AUTH, BAD_ARGUMENTS, and OVERLOADED when too many other searches are running at this member.
 	ListAuditRecords(context.Context, *ListAuditRecordsRequest) (*ListAuditRecordsResponse, error)
+	// Creates the ensemble from members that wait with empty data directories. Changes nothing if it exists, and needs no
+	// leader. If the member requires authentication or has `bootstrap.closed.path`, the caller must be the operator, the
+	// superuser or `first.administrator`. Errors: NO_AUTH; NO_LEADER until all initial members respond; BAD_ARGUMENTS
+	// unless there are 1, 3 or 5 of them; MEMBER_NOT_READY when the member cannot start.
+	InitEnsemble(context.Context, *InitEnsembleRequest) (*InitEnsembleResponse, error)
 	// Lists the members and their replication progress. Without a leader, the responding member reports its local view.
 	ListMembers(context.Context, *ListMembersRequest) (*ListMembersResponse, error)
 	// Adds a member, which must have been started with `join`. It has no vote until it is promoted. The response arrives
@@ -282,6 +303,9 @@ func (UnimplementedClusterServiceServer) GetLoad(context.Context, *GetLoadReques
 }
 func (UnimplementedClusterServiceServer) ListAuditRecords(context.Context, *ListAuditRecordsRequest) (*ListAuditRecordsResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method ListAuditRecords not implemented")
+}
+func (UnimplementedClusterServiceServer) InitEnsemble(context.Context, *InitEnsembleRequest) (*InitEnsembleResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method InitEnsemble not implemented")
 }
 func (UnimplementedClusterServiceServer) ListMembers(context.Context, *ListMembersRequest) (*ListMembersResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method ListMembers not implemented")
@@ -401,6 +425,24 @@ func _ClusterService_ListAuditRecords_Handler(srv interface{}, ctx context.Conte
 	}
 	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
 		return srv.(ClusterServiceServer).ListAuditRecords(ctx, req.(*ListAuditRecordsRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _ClusterService_InitEnsemble_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(InitEnsembleRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(ClusterServiceServer).InitEnsemble(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: ClusterService_InitEnsemble_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(ClusterServiceServer).InitEnsemble(ctx, req.(*InitEnsembleRequest))
 	}
 	return interceptor(ctx, in, info, handler)
 }
@@ -535,6 +577,10 @@ var ClusterService_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "ListAuditRecords",
 			Handler:    _ClusterService_ListAuditRecords_Handler,
+		},
+		{
+			MethodName: "InitEnsemble",
+			Handler:    _ClusterService_InitEnsemble_Handler,
 		},
 		{
 			MethodName: "ListMembers",

@@ -32,12 +32,10 @@ class Rb44SnapshotWithoutItsConfigurationTest {
         try (Cluster cluster = new Cluster(directory, voters("n1", "n2", "n3"))) {
             Server n1 = cluster.start("n1");
             Path obstacle = Files.createDirectory(n1.currentDirectory().resolve("raft-meta.conf.tmp"));
-            InstallSnapshotRequestProto request =
-                    new Requests("n4", "n1", 1)
-                            .snapshot(TermIndex.valueOf(1, 100), "state").getFirst().toBuilder()
-                                    .setLastRaftConfigurationLogEntryProto(
-                                            configuration(1, 50, voters("n1", "n4", "n5")))
-                                    .build();
+            InstallSnapshotRequestProto request = new Requests("n4", "n1", 1)
+                    .snapshot(TermIndex.valueOf(1, 100), "state").getFirst().toBuilder()
+                            .setLastRaftConfigurationLogEntryProto(configuration(1, 50, voters("n1", "n4", "n5")))
+                            .build();
             Scenario.require(fails(n1, request), "the configuration cannot be written");
             cluster.stop("n1");
             Files.delete(obstacle);
