@@ -86,6 +86,7 @@ copy_packages() {
 start_member() {
   tar -xf "$OUT/$name.tar.gz"
   start "${isolated[@]}" "$name/bin/grove" server --data=data "${one_member[@]/#/--}"
+  quietly "${isolated[@]}" "$name/bin/grove" init "${patiently[@]}"
   await_ready 9290
 }
 

@@ -43,8 +43,8 @@ public interface GroveAdmin extends AutoCloseable {
     CompletableFuture<BackupSummary> backup(boolean isStale, BackupTarget target);
 
     /**
-     * Creates the ensemble from members that wait with empty data directories. Returns false, and changes nothing, if it
-     * already exists. Errors: NO_AUTH, NO_LEADER when a member has not responded within the request timeout,
+     * Creates the ensemble from members that wait with empty data directories. Returns false, and changes nothing, if
+     * it already exists. Errors: NO_AUTH, NO_LEADER when a member has not responded within the request timeout,
      * BAD_ARGUMENTS unless the members' settings list 1, 3 or 5 members.
      */
     CompletableFuture<Boolean> initEnsemble();

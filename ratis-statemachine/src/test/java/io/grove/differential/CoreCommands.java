@@ -26,11 +26,11 @@ final class CoreCommands {
             Pattern.DOTALL);
 
     /**
-     * Matches the commands that work differently in ZooKeeper: those whose caller has an IP address or an explicit
-     * session, and multis with reads, which ZooKeeper rejects among writes.
+     * Matches the commands that work differently in ZooKeeper: those whose caller has an IP address, a world identity
+     * or an explicit session, and multis with reads, which ZooKeeper rejects among writes.
      */
-    private static final Pattern OTHERWISE =
-            Pattern.compile(".*\\bas=\\S*ip:.*|.*session=.* as=.*|multi.*\n\\s*(stat|get|ls) .*", Pattern.DOTALL);
+    private static final Pattern OTHERWISE = Pattern.compile(
+            ".*\\bas=\\S*(ip|world):.*|.*session=.* as=.*|multi.*\n\\s*(stat|get|ls) .*", Pattern.DOTALL);
 
     /** Matches the commands that show the ACL version of /zookeeper/config, which starts at -1 in ZooKeeper. */
     private static final Pattern COUNTED_OTHERWISE = Pattern.compile("(stat|get|acl|set-acl) /zookeeper/config.*");

@@ -6,8 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A file in an empty data directory that lets its member create an ensemble, once. Unlike a setting, it is lost together
- * with the volume, so it cannot turn a lost volume into a new ensemble.
+ * A file in an empty data directory that lets its member create an ensemble, once. Unlike a setting, it is lost
+ * together with the volume, so it cannot turn a lost volume into a new ensemble.
  */
 public record InitFile(Path dataDirectory) {
     private Path path() {

@@ -60,12 +60,12 @@ public final class Settings {
             "restore.file",
             "A [backup](../operate/backup.md) from which `grove init` creates the ensemble. Every member needs the same"
                     + " file and an empty data directory. Remove the setting once the ensemble runs."));
-    public static final Setting<Boolean> JOIN = ROWS.add(
-            yesOrNo(
-                    "join",
-                    "false",
-                    "A member with an empty data directory looks for an existing ensemble for up to 30 s and waits to"
-                            + " be added. It exits if its directory holds a one-member ensemble. Conflicts with `bootstrap=true`."));
+    public static final Setting<Boolean> JOIN = ROWS.add(yesOrNo(
+            "join",
+            "false",
+            "A member with an empty data directory looks for an existing ensemble for up to 30 s and waits to"
+                    + " be added. It exits if its directory holds a one-member ensemble."
+                    + " Conflicts with `bootstrap=true`."));
     public static final Setting<Boolean> REPLACE_LOST_MEMBERS = ROWS.add(yesOrNo(
             "replace.lost.members",
             "false",

@@ -5,8 +5,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes requests to create the ensemble to the {@link Newcomer}. A request lasts only until the next poll of the members
- * answers it, so a failed {@code grove init} cannot create an ensemble later. Thread-safe.
+ * Passes requests to create the ensemble to the {@link Newcomer}. A request lasts only until the next poll of the
+ * members answers it, so a failed {@code grove init} cannot create an ensemble later. Thread-safe.
  */
 final class InitRequests {
     private @Nullable CompletableFuture<Boolean> pending;

@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A member whose data directory is empty, or an old copy. It polls the other members until it may bootstrap or join an
- * ensemble, see {@link FirstStart}; until then its log does not run, so that it takes part in no vote. It is the first to
- * bootstrap only on an operator's order, because empty directories may also be volumes that were lost.
+ * ensemble, see {@link FirstStart}; until then its log does not run, so that it takes part in no vote. It is the first
+ * to bootstrap only on an operator's order, because empty directories may also be volumes that were lost.
  */
 public final class Newcomer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Newcomer.class);

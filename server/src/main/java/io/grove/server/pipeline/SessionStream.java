@@ -35,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * time calls its methods, in the order of the client's frames; they do not block.
  */
 public final class SessionStream {
+    private static final Reply.Rejection KILL_PENDING =
+            Reply.Rejection.of(RejectionReason.NO_LEADER, "the session was killed, and waits for the end of its lease");
     /** The rejection during a migration from ZooKeeper. The client retries after this error, and keeps its session. */
     private static final Reply.Rejection MOVING = Reply.Rejection.of(RejectionReason.NO_LEADER, MoveProgress.RUNNING);
 
@@ -121,6 +123,8 @@ public final class SessionStream {
         WriteCompletion completion = applied -> {
             if (!isEnded && PasswordOffer.isTakenUp(applied.next(), credential)) {
                 end(ContactMonitor.BEHIND); // The member was too far behind to recognize the new password in time.
+            } else if (!isEnded && mustWaitForClose(applied.next(), credential)) {
+                end(KILL_PENDING);
             } else {
                 attached(applied, null, lastZxidSeen);
             }
@@ -134,6 +138,11 @@ public final class SessionStream {
         } else {
             begin(attaching, completion);
         }
+    }
+
+    private boolean mustWaitForClose(MachineState root, Credential credential) {
+        Session session = root.sessions().find(credential.sessionId());
+        return client.kind().takesExpiryForDeletion() && session != null && session.isRevoked();
     }
 
     private void begin(Command command, WriteCompletion completion) {

@@ -50,6 +50,11 @@ public enum ClientKind {
         return this == ZOOKEEPER;
     }
 
+    /** Whether the client takes the expiry of its session as proof that its ephemerals are deleted. */
+    public boolean takesExpiryForDeletion() {
+        return this == ZOOKEEPER;
+    }
+
     /** Whether the client treats every frame, even an event, as proof that its session is alive. */
     public boolean takesEventsForHeartbeats() {
         return this == ZOOKEEPER;

@@ -223,12 +223,14 @@ class PolicyLifecycleTest {
     }
 
     private static void assertIsRejectedEverywhere(Visitor stranger) throws Exception {
-        Set<String> open = Set.of("Connect", "KeepAlive", "Heartbeat", "CloseSession", "WhoAmI", "GetStatus");
+        Set<String> open =
+                Set.of("Connect", "KeepAlive", "Heartbeat", "CloseSession", "WhoAmI", "GetStatus", "InitEnsemble");
         for (String method : Visitor.METHODS.keySet()) {
             assertThat(stranger.call(method, "{}").startsWith("AUTH_FAILED"))
                     .as(method)
                     .isEqualTo(!open.contains(method));
         }
+        assertThat(stranger.call("InitEnsemble", "{}")).startsWith("NO_AUTH");
         assertThat(stranger.post("Get", "{'path':'/'}")).contains("AUTH_FAILED");
         Visitor.Session session = stranger.open();
         assertThat(session.call("WhoAmI", "{}")).contains("127.0.0.1");

@@ -47,15 +47,16 @@ class SessionKillTest {
 
         assertThat(kill(false)).isInstanceOf(Reply.SessionClosed.class);
 
-        assertExpired(stream);
+        assertEnded(stream, RejectionReason.SESSION_EXPIRED);
         assertRejected(create("/late"), RejectionReason.SESSION_EXPIRED);
         for (long ms = 3 * SOON_MS; ms < TIMEOUT_MS - 2 * SOON_MS; ms += 2 * SOON_MS) {
-            assertExpired(attach());
+            assertEnded(attach(), RejectionReason.NO_LEADER);
             assertThat(kill(false)).isInstanceOf(Reply.SessionClosed.class);
         }
         assertThat(isLocked()).isTrue();
         ensemble.time.advance(3 * SOON_MS);
         assertThat(isLocked()).isFalse();
+        assertEnded(attach(), RejectionReason.SESSION_EXPIRED);
     }
 
     @Test
@@ -72,7 +73,7 @@ class SessionKillTest {
         ensemble.time.advance(TIMEOUT_MS - 1_000);
 
         assertThat(isLocked()).isTrue();
-        assertExpired(attach());
+        assertEnded(attach(), RejectionReason.NO_LEADER);
         ensemble.time.advance(3_000);
         assertThat(isLocked()).isFalse();
     }
@@ -136,6 +137,7 @@ class SessionKillTest {
         return reply(pipeline().killSession(session.sessionId(), isNow, Caller.ENSEMBLE, 1_000));
     }
 
+    /** Attaches as a ZooKeeper client, which learns of the expiry only when its ephemerals are gone. */
     private SessionStream attach() {
         SessionStream stream =
                 pipeline().connectUnnumbered(Caller.ANONYMOUS, ensemble.time, () -> {}, ResponseEncoder.NONE);
@@ -144,11 +146,9 @@ class SessionKillTest {
         return stream;
     }
 
-    private static void assertExpired(SessionStream stream) {
+    private static void assertEnded(SessionStream stream, RejectionReason reason) {
         assertThat(stream.outbox().poll())
-                .isInstanceOfSatisfying(
-                        OutboundFrame.Ended.class,
-                        ended -> assertRejected(ended.rejection(), RejectionReason.SESSION_EXPIRED));
+                .isInstanceOfSatisfying(OutboundFrame.Ended.class, ended -> assertRejected(ended.rejection(), reason));
     }
 
     private static void assertRejected(Reply reply, RejectionReason reason) {

@@ -459,7 +459,7 @@ final class SimClient implements SimTransport.Listener {
             assertThat(watch)
                     .as("ONE_SHOT_FIRES_ONCE: an event for no watch: %s", frame)
                     .isNotNull();
-            watch.events(frame.zxid(), events, receiver, restored, bytesAhead);
+            watch.events(frame.zxid(), events, receiver, !sender.equals(receiver), restored, bytesAhead);
             if (watch.hasFired()) {
                 watches.remove(id);
             }

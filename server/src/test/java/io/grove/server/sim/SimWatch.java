@@ -86,10 +86,17 @@ final class SimWatch {
     /**
      * Checks this watch's events from one frame.
      * @param caller the receiver of the events
+     * @param isLoggingIn whether the client waits for the response to a new identity
      * @param restoredZxid the zxid of the member's last restored snapshot; the member has no history before it
      * @param bytesAhead the bytes that were queued for the client ahead of this frame
      */
-    void events(long frameZxid, List<WatchEvent> events, Caller caller, long restoredZxid, long bytesAhead) {
+    void events(
+            long frameZxid,
+            List<WatchEvent> events,
+            Caller caller,
+            boolean isLoggingIn,
+            long restoredZxid,
+            long bytesAhead) {
         assertThat(hasFired).as("ONE_SHOT_FIRES_ONCE: %s", this).isFalse();
         hasFired = watch.mode().isOneShot();
         List<Oracle.Expected> missed =
@@ -98,7 +105,8 @@ final class SimWatch {
             assertThat(events).hasSize(1);
             boolean isForgotten = seenZxid < restoredZxid || (!isLive && oracle.isForgotten(seenZxid, frameZxid));
             boolean isForAcl = missed.stream().anyMatch(event -> event.type() == WatchEventType.RESYNC);
-            assertThat(isForgotten || isForAcl || (!isLive && isTooMuch(missed, bytesAhead)))
+            boolean isForLogin = isLoggingIn && isLive && watch.mode() == WatchMode.PERSISTENT_RECURSIVE;
+            assertThat(isForgotten || isForAcl || isForLogin || (!isLive && isTooMuch(missed, bytesAhead)))
                     .as("RESYNC_ONLY_WHEN_LOST: %s behind %s bytes, missed %s", this, bytesAhead, missed)
                     .isTrue();
             assertThat(frameZxid).isGreaterThanOrEqualTo(seenZxid);

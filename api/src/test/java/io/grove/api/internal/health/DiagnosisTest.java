@@ -82,8 +82,8 @@ class DiagnosisTest {
         of("m1").clearMembers().setNotReady("it waits for all members");
 
         assertThat(outage())
-                .contains("no reachable member belongs to an ensemble: m1 (m1:1) is not ready: an ensemble begins"
-                        + " when all members answer");
+                .contains(
+                        "no reachable member belongs to an ensemble: m1 (m1:1) is not ready: it waits for all members");
     }
 
     @Test

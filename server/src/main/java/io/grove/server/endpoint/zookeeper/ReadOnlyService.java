@@ -118,7 +118,7 @@ final class ReadOnlyService {
     }
 
     private boolean isKnown(Credential credential) {
-        Session session = services.core().state().sessions().findUsable(credential.sessionId());
+        Session session = services.core().state().sessions().find(credential.sessionId());
         return session != null && MovedPassword.resumes(session, credential.secret());
     }
 

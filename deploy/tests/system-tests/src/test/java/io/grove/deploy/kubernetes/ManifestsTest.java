@@ -272,8 +272,8 @@ class ManifestsTest {
         Map<String, String> environment =
                 new HashMap<>(Map.of("KUBERNETES_SERVICE_HOST", "api.invalid", "KUBERNETES_SERVICE_PORT", "443"));
         for (EnvVar variable : manifests.container().getEnv()) {
-            if (variable.getName().equals("PAUSED")) {
-                continue; // The ConfigMap that supplies PAUSED exists only during a restore.
+            if (variable.getValueFrom() != null && variable.getValueFrom().getConfigMapKeyRef() != null) {
+                continue; // These keys are optional, and do not exist at the first installation.
             }
             String value = variable.getValue() != null
                     ? variable.getValue()
