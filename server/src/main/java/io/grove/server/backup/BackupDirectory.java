@@ -176,7 +176,7 @@ final class BackupDirectory {
                 new BufferedOutputStream(new FreeSpaceGuard(new CheckedOutputStream(part.out(), checksum)), 1 << 16);
         SnapshotWriter.write(state, ensemble, out);
         out.flush();
-        part.sync();
+        part.endWriting();
         return checksum.getValue();
     }
 

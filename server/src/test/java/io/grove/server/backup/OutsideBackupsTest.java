@@ -9,6 +9,7 @@ import io.grove.server.sim.SimTime;
 import io.grove.testing.States;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,7 @@ class OutsideBackupsTest {
 
     @Test
     void thePlanComesAndGoesWithoutARestart() throws Exception {
-        try (ScheduledBackups member = member("")) {
+        try (ScheduledBackups member = member()) {
             assertThat(age(member)).isEqualTo(BackupAge.NOT_PLANNED);
             plan("604800\n");
             assertThat(age(member)).isEqualTo(new BackupAge(NONE, 604_800));
@@ -43,7 +44,7 @@ class OutsideBackupsTest {
         mark();
         long marked = state.timeMs() - clock.wallMillis();
         clock.setWall(marked + 90_000);
-        try (ScheduledBackups member = member("")) {
+        try (ScheduledBackups member = member()) {
             assertThat(age(member)).isEqualTo(new BackupAge(90, 60));
             clock.setWall(marked - 1_000);
             assertThat(age(member)).isEqualTo(new BackupAge(0, 60));
@@ -56,14 +57,14 @@ class OutsideBackupsTest {
     @ValueSource(strings = {"", "0", "-1", "daily", "99999999999999999999"})
     void anUnusablePlanDoesNotSilenceTheAlert(String text) throws Exception {
         plan(text);
-        try (ScheduledBackups member = member("")) {
+        try (ScheduledBackups member = member()) {
             assertThat(age(member)).isEqualTo(new BackupAge(NONE, 86_400));
         }
     }
 
     @Test
     void ofTwoSchedulesTheMoreOverdueOneCounts() throws Exception {
-        try (ScheduledBackups member = member(directory.toString())) {
+        try (ScheduledBackups member = member("--backup.folder=" + directory)) {
             plan("60");
             assertThat(age(member)).as("before the first write").isEqualTo(new BackupAge(NONE, 60));
             state = States.rich();
@@ -86,14 +87,14 @@ class OutsideBackupsTest {
         return member.age();
     }
 
-    private ScheduledBackups member(String backupDirectory) throws Exception {
-        List<String> flags = List.of(
+    private ScheduledBackups member(String... moreFlags) throws Exception {
+        List<String> flags = new ArrayList<>(List.of(
                 "--member=m1",
                 "--members=m1=127.0.0.1:1:2:3",
                 "--data=" + directory.resolve("data"),
                 "--disk.free.min=0",
-                "--backup.folder=" + backupDirectory,
-                "--backup.plan.file=" + directory.resolve("plan"));
+                "--backup.plan.file=" + directory.resolve("plan")));
+        flags.addAll(List.of(moreFlags));
         return new ScheduledBackups(
                 ConfigLoader.load(flags).config(),
                 clock,

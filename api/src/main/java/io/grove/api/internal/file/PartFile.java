@@ -76,9 +76,19 @@ public final class PartFile implements Closeable {
         return out;
     }
 
-    /** Syncs what has been written so far. */
-    public void sync() throws IOException {
-        channel.force(true);
+    private void sync() throws IOException {
+        if (channel.isOpen()) {
+            channel.force(true);
+        }
+    }
+
+    /**
+     * Syncs and closes the file so that it can be read back, because some file systems store a file only when it is
+     * closed. From now on, another writer with the same stem may take it for a leftover.
+     */
+    public void endWriting() throws IOException {
+        sync();
+        channel.close();
     }
 
     /**
@@ -88,9 +98,10 @@ public final class PartFile implements Closeable {
      */
     public long complete(String name) throws IOException {
         sync();
-        long bytes = channel.size();
         Path whole = path.resolveSibling(name);
+        long bytes;
         try {
+            bytes = Files.size(path);
             addName(whole);
         } catch (FileAlreadyExistsException _) {
             throw new FileAlreadyExistsException(whole.toString(), null, "it exists, and is never overwritten");
