@@ -92,6 +92,7 @@ class ProtectedZnodesTest {
             whoami
             sync
             can-i read /top/secret
+            init
             members list
             members transfer m1
             upgrade finish
