@@ -88,7 +88,7 @@ class Member:
         """Replace the ensemble by one that starts from the backup."""
         self.replace(f"--restore.file={self._folder / 'backup'}")
 
-    def call(self, method: str, request: dict[str, str]) -> None:
+    def call(self, method: str, request: dict[str, object]) -> None:
         """Send one request as JSON."""
         with contextlib.closing(http.client.HTTPConnection(HOST, self.port, timeout=WAIT_SECONDS)) as connection:
             connection.request("POST", f"/grove.v1.{method}", json.dumps(request), {"content-type": "application/json"})

@@ -92,8 +92,9 @@ public final class MoveAdvice {
     }
 
     public List<String> lines(String heap) {
-        List<String> lines = new ArrayList<>(
-                List.of("# Start each member with: GROVE_HEAP=" + heap + " grove server --config=THIS-FILE"));
+        List<String> lines = new ArrayList<>(List.of(
+                "# Start each member with: GROVE_HEAP=" + heap + " grove server --config=THIS-FILE",
+                "# Then, once for the ensemble: grove init"));
         comment(lines, "DECIDE", decisions);
         comment(lines, "TO DO", steps);
         comment(lines, "Note", remarks);
