@@ -45,7 +45,8 @@ data:
     [[ -s "$part" ]] || refuse "the standard input is empty: kubectl exec needs -i"
     verdict="$(grove snapshot verify - <"$part")" || refuse "the backup cannot be used"
     backup="${verdict##*intact, }"
-    if [[ -z "$*" && -e data/grove.member ]] && ! grep -qsx state=waiting data/grove.member && grep -qsxF "$backup" restored; then
+    if [[ -z "$*" && -e data/grove.member ]] && ! grep -qsx state=waiting data/grove.member &&
+      grep -qsxF "$backup" restored; then
       refuse "this backup was restored here before, and the data may be newer. Use --again to restore it anyway"
     fi
     sync "$part"
