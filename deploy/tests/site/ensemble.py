@@ -90,7 +90,8 @@ class Ensemble:
         """Start a host's member, by default with the launcher that it last used."""
         launcher = launcher or self.members[host].launcher
         is_voter = host in VOTER_HOSTS
-        settings = self._settings(host, VOTER_HOSTS if is_voter else HOSTS) | {"bootstrap" if is_voter else "join": "true"}
+        settings = self._settings(host, VOTER_HOSTS if is_voter else HOSTS)
+        settings["bootstrap" if is_voter else "join"] = "true"
         file = self._machines.home(host) / "grove.properties"
         replace(file, properties(settings | (extra or {})))
         self.backups(host).mkdir(exist_ok=True)
