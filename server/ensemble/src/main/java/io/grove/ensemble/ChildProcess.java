@@ -2,6 +2,7 @@ package io.grove.ensemble;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
@@ -17,6 +19,7 @@ import java.util.function.Consumer;
  * Thread-safe.
  */
 public final class ChildProcess {
+    private static final Duration PAUSE_MAX = Duration.ofSeconds(60);
     /** The wait between SIGTERM and SIGKILL. It exceeds the 20 s after which a stopping member exits in any case. */
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(25);
 
@@ -105,9 +108,23 @@ public final class ChildProcess {
         process.waitFor();
     }
 
-    /** Sends SIGSTOP: the process pauses until {@link #resume}. */
+    /** Sends SIGSTOP, and waits until it has taken effect: on a busy machine, the threads can run on for a while. */
     public void pause() throws EnsembleException, InterruptedException {
         signal("STOP");
+        try {
+            Deadline.after(PAUSE_MAX).await("the pause of " + name, () -> !process.isAlive() || isPaused());
+        } catch (TimeoutException e) {
+            throw new EnsembleException(name + " has not stopped after SIGSTOP");
+        }
+    }
+
+    private boolean isPaused() {
+        ProcessBuilder ps = new ProcessBuilder("ps", "-o", "state=", "-p", Long.toString(process.pid()));
+        try (InputStream state = ps.start().getInputStream()) {
+            return new String(state.readAllBytes(), StandardCharsets.US_ASCII).matches("(?is)\\s*T.*");
+        } catch (IOException e) {
+            throw new UncheckedIOException("can't read the state of " + name, e);
+        }
     }
 
     /** Sends SIGCONT; harmless when the process is running or has exited. */
