@@ -424,7 +424,7 @@ type ResponseHeader struct {
 	// In the response to a STALE read: an upper bound on the age of this member's state. It is at least the time since a
 	// leader with a majority last confirmed the member, which an idle member requests about once a second.
 	Staleness *durationpb.Duration `protobuf:"bytes,6,opt,name=staleness,proto3" json:"staleness,omitempty"`
-	// Id of the responding ensemble, which changes when an ensemble is created anew or restored. Zxids of different
+	// Id of the responding ensemble, which changes when an ensemble is recreated or restored. Zxids of different
 	// ensembles are unrelated, so a watch cannot resume from one at the other. Empty if the member does not report it.
 	Ensemble      string `protobuf:"bytes,7,opt,name=ensemble,proto3" json:"ensemble,omitempty"`
 	unknownFields protoimpl.UnknownFields

@@ -148,7 +148,7 @@ public interface GroveClient extends GroveReader {
     Optional<SessionInfo> session();
 
     /**
-     * The ID of the session's ensemble, which changes when an ensemble is created anew or restored. A watch may
+     * The ID of the session's ensemble, which changes when an ensemble is recreated or restored. A watch may
      * {@linkplain WatchOptions#resumingFrom resume} from an earlier session's zxid only if both sessions have the same
      * ID. Empty until the session is open, and if the member does not report an ID.
      *

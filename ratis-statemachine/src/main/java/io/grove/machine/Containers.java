@@ -9,7 +9,7 @@ import io.grove.tree.ZnodePath;
 
 /**
  * Makes a container persistent when its data or ACL is set. Locks create their missing ancestors as containers, so
- * whoever configures a znode cannot know whether it is one. Writes of ZooKeeper clients leave a container as it is,
+ * a user cannot know whether a configured znode is one. Writes of ZooKeeper clients leave a container as it is,
  * as in ZooKeeper.
  */
 final class Containers {

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 
 /**
  * Checks that the members can take over ZooKeeper's clients for good. An operator who stops the servers by hand can
- * weigh a warning first. With a stop command nobody does, so the same finding fails the move.
+ * weigh a warning first. A stop command leaves no time for that, so the same finding fails the move.
  */
 final class MoveChecks implements Move.Precondition {
     private final ZooCfg config;

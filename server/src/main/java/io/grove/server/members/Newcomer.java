@@ -331,7 +331,7 @@ public final class Newcomer implements AutoCloseable {
                         response.description() != null && response.description().isAdmitted());
     }
 
-    /** Waits while all members have empty directories, and nobody has ordered a new ensemble. */
+    /** Waits while all members have empty directories, and no new ensemble has been requested. */
     private void awaitOrder() throws InterruptedException {
         String problem = "no member has data: mount the right volumes, or ";
         if (rules.entry() == Entry.WAIT) {

@@ -50,7 +50,7 @@ public record ResumeFile(Path path) {
 
         /**
          * Whether a watch cannot resume from here in an ensemble whose newest position is {@code now}, because that
-         * ensemble was created anew, was restored, or has lost data.
+         * ensemble was recreated, was restored, or has lost data.
          */
         public boolean isForeignTo(Position now) {
             boolean areKnown = !ensembleId.isEmpty() && !now.ensembleId.isEmpty();

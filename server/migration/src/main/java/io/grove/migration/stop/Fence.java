@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /**
  * A file that keeps a ZooKeeper server from starting. It has the name of the newest possible transaction log, so the
  * server reads it at every start, and exits because it is not a log. No data is moved, so an interruption cannot leave
- * a server that starts empty, and whoever replaces the outdated data also removes the fence.
+ * a server that starts empty, and replacing the outdated data also removes the fence.
  *
  * @param paths the server's directories
  */
