@@ -217,8 +217,10 @@ final class LeaderChanges {
         if (isReadmission(replace, before)) {
             return Optional.of(readmit(replace, before, order));
         }
+        // An earlier attempt may have promoted the replacement. An initial member cannot be that replacement.
         Optional<Member> voter = before.voters().stream()
                 .filter(member -> !member.id().equals(replace.id()))
+                .filter(member -> members.admissions().containsKey(member.id()))
                 .filter(replace.applicant()::matches)
                 .findFirst();
         if (voter.isPresent() && !before.contains(replace.id())) {
@@ -232,7 +234,7 @@ final class LeaderChanges {
             return Optional.of(promote(listener.get().id(), order));
         }
         Member old = find(before, replace.id());
-        if (voter.isPresent()) {
+        if (voter.isPresent() && before.hasVoter(old.id())) {
             return remove(old.id(), order);
         }
         boolean leavesFirst = before.hasVoter(old.id()) && hasOddVoters(before) && isDead(old);

@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LeaderChangesTest {
     private static final long SILENCE_MS_MAX = 1_000;
     private static final MemberId LEADER = new MemberId("A");
+    private static final MemberId ADDED = new MemberId("N");
     private static final MemberChange REPLACEMENT =
             new MemberChange.Replace(new MemberId("X"), new MemberChange.Applicant("", "", "N:2", ""));
     private static final MemberChange RETURN =
@@ -194,6 +195,19 @@ class LeaderChangesTest {
         assertThatThrownBy(() -> replace(new FakeEnsemble(list, dead, dead)))
                 .isInstanceOf(ChangeRejectedException.class)
                 .hasMessageContaining(rejection);
+
+        assertThat(logged).isEmpty();
+    }
+
+    /** No interrupted replacement leaves an initial member in the new one's place, or a voter in a listener's. */
+    @ParameterizedTest
+    @CsvSource({"ABX/, B:2", "ABN/X, N:2"})
+    void mistakenAddressOfAnotherVoterRemovesNobody(String list, String address) {
+        MemberChange mistake =
+                new MemberChange.Replace(new MemberId("X"), new MemberChange.Applicant("", "", address, ""));
+
+        assertThatThrownBy(() -> changes(new FakeEnsemble(list, "", "")).make(new ChangeOrder(mistake, false, 0)))
+                .hasMessageContaining("ids and addresses must be unique");
 
         assertThat(logged).isEmpty();
     }
@@ -378,7 +392,7 @@ class LeaderChangesTest {
         private Membership list;
         private boolean hasData = true;
         private boolean missesNoVote = true;
-        private Map<MemberId, Long> admissions = Map.of();
+        private Map<MemberId, Long> admissions = Map.of(ADDED, 1L);
         private boolean isJoining;
         private long catchUpMs;
         private List<Member> catchingUp = List.of();
@@ -408,7 +422,8 @@ class LeaderChangesTest {
         }
 
         private Identity identity(Member member) {
-            long admission = member.equals(atX) && isJoining && !hasData ? Identity.JOINING : 0;
+            long recorded = member.id().equals(ADDED) ? 1 : 0;
+            long admission = member.equals(atX) && isJoining && !hasData ? Identity.JOINING : recorded;
             return new Identity(
                     member.equals(atX) ? clusterOfX : "test", groupId(), Affiliation.NONE, member, admission);
         }
