@@ -96,7 +96,7 @@ public final class ExportCommand extends SnapshotFileCommand {
             output().remark("The export has all acknowledged writes, from the newest data of "
                     + String.join(", ", ensemble.voters()) + ".");
         }
-        output().remark("Make sure that the members do not start again.");
+        output().remark("Move the members' data directories aside, so that they cannot serve again.");
         return 0;
     }
 
