@@ -250,6 +250,8 @@ class ConsoleLiveTest {
         "api/timeline?token=none, token",
         "api/undelete?path=none, path 'none' does not start",
         "api/undelete?before=-1, the parameter 'before' must be a zxid",
+        "api/audit?only_refused=yes, only_refused must be true or false",
+        "api/watch?recursive=1, recursive must be true or false",
         "api/locks?path=none, path 'none' does not start"
     })
     void badInputGetsErrorMessage(String path, String sentence) throws Exception {
