@@ -35,10 +35,10 @@ final class Elections implements AutoCloseable {
         group.recordsPaths = false;
         group.transport = transport;
         group.timing = SLOW_TIMING;
-        group.start(SLOW, true);
+        group.start(SLOW);
         group.timing = TIMING;
         for (int i = 2; i <= members; i++) {
-            group.start("n" + i, true);
+            group.start("n" + i);
         }
         stalls = new ElectionStalls(group, links, writes, seed);
         writes.start(group);

@@ -56,13 +56,13 @@ class FeatureLevelTest {
             group.close("n1");
 
             group.knownFeatureLevel = FeatureLevel.KNOWN;
-            TestMember older = group.start("n1", false);
+            TestMember older = group.start("n1");
             await().atMost(TestGroup.LIMIT).until(() -> !older.failures.isEmpty());
             assertThat(older.failures).first().asString().contains(TOO_OLD);
             group.close("n1");
 
             group.knownFeatureLevel = NEXT;
-            TestMember again = group.start("n1", false);
+            TestMember again = group.start("n1");
             await().atMost(TestGroup.LIMIT).until(() -> again.state.featureLevel() == NEXT);
             assertThat(again.failures).isEmpty();
         }
@@ -80,7 +80,7 @@ class FeatureLevelTest {
             group.close("n1");
 
             group.knownFeatureLevel = FeatureLevel.KNOWN;
-            assertThatThrownBy(() -> group.start("n1", false))
+            assertThatThrownBy(() -> group.start("n1"))
                     .isInstanceOf(StartRejectedException.class)
                     .hasMessageContaining(TOO_OLD);
             try (Stream<Path> files = Files.walk(directory)) {
@@ -88,7 +88,7 @@ class FeatureLevelTest {
             }
 
             group.knownFeatureLevel = NEXT;
-            TestMember again = group.start("n1", false);
+            TestMember again = group.start("n1");
             assertThat(again.state.featureLevel()).isEqualTo(NEXT);
         }
     }

@@ -60,7 +60,7 @@ class FullVolumeTest {
     @Test
     void aRunningMemberKeepsOneSnapshotAndTheLogAfterIt() throws Exception {
         require(Files.getFileStore(directory).getUsableSpace() / 10 * 6);
-        group.start("n1", false);
+        group.start("n1");
 
         awaitReleased();
         write(group.awaitLeader());
@@ -95,7 +95,7 @@ class FullVolumeTest {
     @Test
     void aMemberListThatRatisHasNotStoredStaysInTheLog() throws Exception {
         long firstList = MemberMemory.read(data()).configurationIndex();
-        group.start("n1", false);
+        group.start("n1");
         write(group.awaitLeader());
         group.close("n1");
         MemberMemory memory = MemberMemory.read(data());
@@ -139,7 +139,7 @@ class FullVolumeTest {
 
     private void startOnFullVolume(String reason) throws IOException {
         require(Files.getFileStore(directory).getTotalSpace() - 1);
-        assertThatThrownBy(() -> group.start("n1", false))
+        assertThatThrownBy(() -> group.start("n1"))
                 .isInstanceOf(StartRejectedException.class)
                 .hasMessageContaining(reason);
     }
@@ -168,7 +168,7 @@ class FullVolumeTest {
 
     private void assertStartsWithAllData() throws StartRejectedException {
         require(0);
-        TestMember back = group.start("n1", false);
+        TestMember back = group.start("n1");
         group.awaitEqual(zxid);
         assertThat(back.state.digest()).isEqualTo(digest);
     }

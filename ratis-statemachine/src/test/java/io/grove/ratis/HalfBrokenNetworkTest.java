@@ -55,10 +55,10 @@ class HalfBrokenNetworkTest {
         group = new TestGroup(directory, 3);
         group.view = links::seenBy;
         group.timing = others;
-        group.start("n2", true);
-        group.start("n3", true);
+        group.start("n2");
+        group.start("n3");
         group.timing = TIMING;
-        group.start("n1", true);
+        group.start("n1");
         write("/first");
         // Members that have just started have longer election timeouts.
         await().atMost(TestGroup.LIMIT)
@@ -324,7 +324,7 @@ class HalfBrokenNetworkTest {
         group.outrun(3);
         Traffic toLate = Traffic.requests(group.idOf(leader), late);
         links.impair(toLate, Impairment.slow(SLOW_BYTES_PER_SECOND));
-        group.start(late, false);
+        group.start(late);
         await().atMost(TestGroup.LIMIT).until(() -> links.carriedBytes(toLate) > 64 << 10);
         links.impair(toLate, Impairment.saturated(SLOW_BYTES_PER_SECOND));
 

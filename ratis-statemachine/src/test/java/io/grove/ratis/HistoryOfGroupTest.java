@@ -46,10 +46,10 @@ class HistoryOfGroupTest {
                     .isEqualTo(10);
 
             for (String id : others) {
-                group.start(id, false);
+                group.start(id);
             }
             testHistory.write(group.awaitLeader());
-            TestMember back = group.start(group.idOf(old), false);
+            TestMember back = group.start(group.idOf(old));
             group.awaitEqual(12);
             back.node.takeSnapshot().get();
             assertThat(testHistory.rejected(TestHistory.of(back), 12, 1)).isEmpty();
@@ -75,7 +75,7 @@ class HistoryOfGroupTest {
             group.kill(group.idOf(follower));
             testHistory.fill(leader, 3);
 
-            TestMember back = group.start(group.idOf(follower), false);
+            TestMember back = group.start(group.idOf(follower));
             group.awaitEqual(50);
 
             assertThat(testHistory.rejected(TestHistory.of(back), 50, 5))

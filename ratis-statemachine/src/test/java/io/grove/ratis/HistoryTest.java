@@ -66,8 +66,7 @@ class HistoryTest {
         Path raft =
                 SnapshotFiles.entries(group.directory("n1").resolve("raft"), "").get(0);
         return new HistoryDirectory(
-                        group.settings("n1", false).storage(),
-                        new HistoryFiles(group.directory("n1"), raft, () -> ensemble))
+                        group.settings("n1").storage(), new HistoryFiles(group.directory("n1"), raft, () -> ensemble))
                 .prune(nowMs.get() - DAY_MS, member.state);
     }
 
@@ -100,7 +99,7 @@ class HistoryTest {
     }
 
     private TestMember restarted(long zxid) throws Exception {
-        TestMember again = group.start("n1", false);
+        TestMember again = group.start("n1");
         group.awaitEqual(zxid);
         return again;
     }
@@ -264,7 +263,7 @@ class HistoryTest {
     @Test
     void aPurgeContinuesAfterARestartFromItsSnapshot() throws IOException {
         group = new TestGroup(directory.resolve("group"), 1);
-        RatisSettings.Storage storage = group.settings("n1", false).storage();
+        RatisSettings.Storage storage = group.settings("n1").storage();
         HistoryFiles files = new HistoryFiles(directory, directory, () -> "");
         LogPurge purge = new LogPurge(storage, new HistoryDirectory(storage, files));
         purge.snapshotLoaded(2);

@@ -124,7 +124,7 @@ class HistoryThinningTest {
         Path raft =
                 SnapshotFiles.entries(group.directory("n1").resolve("raft"), "").get(0);
         HistoryFiles files = new HistoryFiles(group.directory("n1"), raft, ensembleId);
-        return new HistoryDirectory(group.settings("n1", false).storage(), files).prune(oldestMs, state);
+        return new HistoryDirectory(group.settings("n1").storage(), files).prune(oldestMs, state);
     }
 
     private long keptBytes() {

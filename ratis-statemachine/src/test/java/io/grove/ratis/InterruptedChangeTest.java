@@ -77,7 +77,7 @@ class InterruptedChangeTest {
     }
 
     private TestMember restart(String id) throws Exception {
-        return Integer.parseInt(id.substring(1)) <= initialMembers ? group.start(id, false) : group.join(id);
+        return Integer.parseInt(id.substring(1)) <= initialMembers ? group.start(id) : group.join(id);
     }
 
     private static List<String> ids(String numbers) {
@@ -123,12 +123,12 @@ class InterruptedChangeTest {
     void anInitialMemberWithAnEmptyLogCatchesUpWhenAnotherVoterReturns() throws Exception {
         initialMembers = 3;
         group = new TestGroup(directory, initialMembers);
-        group.start("n1", true);
-        group.start("n2", true);
+        group.start("n1");
+        group.start("n2");
         write("/a", 1);
         group.kill("n1");
         group.kill("n2");
-        group.start("n3", true);
+        group.start("n3");
         restart("n2");
 
         restart("n1");

@@ -145,7 +145,7 @@ class PipelineFaultsTest {
         group.awaitEqual(1 + conflicting);
         group.elect("n3");
 
-        group.start("n1", false);
+        group.start("n1");
         group.awaitEqual(1 + conflicting);
 
         assertThat(links.carriedPackets(Traffic.responses("n1", "n3"))).isLessThan(conflicting / 2);
@@ -161,7 +161,7 @@ class PipelineFaultsTest {
         links.impair(Traffic.responses("n2", "n1"), packet -> packet.totalBytes() > 1_000 ? 50 : 0);
         CompletableFuture<Void> reset = links.resetAfter(toFollower, snapshotBytes * 3 / 4);
 
-        group.start("n2", false);
+        group.start("n2");
         group.awaitEqual(9);
 
         assertThat(reset).isDone();
@@ -175,11 +175,11 @@ class PipelineFaultsTest {
         group.outrun(4);
         Traffic toFollower = Traffic.requests("n1", "n2");
         links.impair(toFollower, packet -> packet.totalBytes() > 1 << 20 ? Impairment.DROPPED : 0);
-        group.start("n2", false);
+        group.start("n2");
         await().atMost(TestGroup.LIMIT).until(() -> links.hasDropped(toFollower));
 
         group.kill("n2");
-        group.start("n2", false);
+        group.start("n2");
         links.impair(toFollower, Impairment.NONE);
         links.resetAll();
 

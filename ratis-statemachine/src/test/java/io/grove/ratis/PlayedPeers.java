@@ -134,7 +134,6 @@ final class PlayedPeers implements AppliedListener, AutoCloseable {
     static RatisSettings settings(Path directory, List<Member> members, RatisSettings.Timing timing) {
         RatisSettings.Storage storage = new RatisSettings.Storage(
                 directory,
-                true,
                 RatisSettings.Disk.DEFAULT,
                 new RatisSettings.Log(1 << 20, 8 << 20, 64 << 10, 0, Long.MAX_VALUE),
                 TestGroup.ON_DEMAND,

@@ -90,7 +90,7 @@ public class RatisMembershipTest {
             ids.forEach(group::close);
             group.move();
             for (String id : ids) {
-                group.start(id, false);
+                group.start(id);
             }
 
             group.awaitLeader().create("/b").get(10, TimeUnit.SECONDS);
@@ -121,7 +121,7 @@ public class RatisMembershipTest {
                 if (id.equals("n4")) {
                     group.join(id);
                 } else {
-                    group.start(id, true);
+                    group.start(id);
                 }
             }
 
@@ -200,7 +200,7 @@ public class RatisMembershipTest {
             member.node.markRemoved();
             group.kill(removed);
 
-            assertThatThrownBy(() -> group.start(removed, true))
+            assertThatThrownBy(() -> group.start(removed))
                     .isInstanceOf(StartRejectedException.class)
                     .hasMessageContaining("was removed from ensemble");
         }

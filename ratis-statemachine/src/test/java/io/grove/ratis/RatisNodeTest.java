@@ -76,7 +76,7 @@ class RatisNodeTest {
             }
             long zxid = leader.state.zxid();
 
-            TestMember back = group.start(lagging, false);
+            TestMember back = group.start(lagging);
             assertThat(back.node.status().isCaughtUp()).isFalse();
             await().atMost(TestGroup.LIMIT)
                     .pollDelay(Duration.ZERO)
@@ -134,7 +134,7 @@ class RatisNodeTest {
     @Test
     void memberThatIsNotRunningRejectsProposals() throws Exception {
         TestGroup group = new TestGroup(directory, 1);
-        TestMember member = new TestMember(group.settings("n1", true));
+        TestMember member = new TestMember(group.settings("n1"));
         assertRejected(member.create("/early"), ProposalException.Reason.CLOSED);
         assertThat(member.node.status().role()).isEqualTo(Role.STARTING);
 
@@ -180,7 +180,7 @@ class RatisNodeTest {
             assertThat(second.created).hasSize(20);
             proposeUntilTaken(group, "/after");
             group.awaitEqual(21);
-            TestMember back = group.start(group.idOf(first), false);
+            TestMember back = group.start(group.idOf(first));
             group.awaitEqual(21);
             assertThat(back.created).hasSize(21);
         }
@@ -230,7 +230,7 @@ class RatisNodeTest {
             List.of("n1", "n2", "n3").forEach(group::kill);
 
             for (String id : List.of("n1", "n2", "n3")) {
-                group.start(id, false);
+                group.start(id);
             }
 
             group.awaitEqual(2);
@@ -249,7 +249,7 @@ class RatisNodeTest {
             group.awaitEqual(zxid);
             group.ids().forEach(group::kill);
 
-            TestMember left = group.start("n2", false);
+            TestMember left = group.start("n2");
 
             await().atMost(TestGroup.LIMIT).until(() -> left.state.zxid() == zxid);
             assertThat(left.created).contains("/a");

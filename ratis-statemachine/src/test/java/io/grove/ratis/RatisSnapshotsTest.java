@@ -51,7 +51,7 @@ class RatisSnapshotsTest {
             first.create("/c").get(10, TimeUnit.SECONDS);
             long digest = first.state.digest();
             group.kill("n1");
-            TestMember second = group.start("n1", false);
+            TestMember second = group.start("n1");
 
             assertThat(index).isPositive();
             // A single member elects itself immediately, and may already have applied the entry after the snapshot.
@@ -70,14 +70,14 @@ class RatisSnapshotsTest {
     void memberThatRestartedFromASnapshotCanTakeAnotherSnapshot() throws Exception {
         try (TestGroup group = new TestGroup(directory, 1)) {
             group.log = new RatisSettings.Log(1 << 20, 1 << 20, 64 << 10, 10, Long.MAX_VALUE);
-            TestMember first = group.start("n1", true);
+            TestMember first = group.start("n1");
             group.awaitLeader();
             for (int i = 0; i < 20; i++) {
                 first.create("/a" + i).get(10, TimeUnit.SECONDS);
             }
             long index = first.node.takeSnapshot().get(10, TimeUnit.SECONDS);
             group.kill("n1");
-            TestMember second = group.start("n1", false);
+            TestMember second = group.start("n1");
             group.awaitLeader();
 
             second.create("/b").get(10, TimeUnit.SECONDS);
@@ -91,7 +91,7 @@ class RatisSnapshotsTest {
     void snapshotIsTakenWhenEnoughEntriesWereApplied() throws Exception {
         try (TestGroup group = new TestGroup(directory, 1)) {
             group.snapshots = new RatisSettings.Snapshots(10, Long.MAX_VALUE, Long.MAX_VALUE, 2, Long.MAX_VALUE);
-            TestMember only = group.start("n1", true);
+            TestMember only = group.start("n1");
             group.awaitLeader();
 
             for (int i = 0; i < 20; i++) {
@@ -134,7 +134,7 @@ class RatisSnapshotsTest {
     void snapshotIsTakenWhenEnoughBytesWereLogged() throws Exception {
         try (TestGroup group = new TestGroup(directory, 1)) {
             group.snapshots = new RatisSettings.Snapshots(Long.MAX_VALUE, 100 * KIB, Long.MAX_VALUE, 2, Long.MAX_VALUE);
-            TestMember only = group.start("n1", true);
+            TestMember only = group.start("n1");
             group.awaitLeader();
             only.create("/small").get(10, TimeUnit.SECONDS);
             assertThat(snapshotFiles(group, "n1")).isEmpty();
@@ -188,7 +188,7 @@ class RatisSnapshotsTest {
         try (TestGroup group = new TestGroup(directory, 1)) {
             group.log = new RatisSettings.Log(1 << 20, 1 << 20, 64 << 10, 100, 2 << 20);
             group.snapshots = new RatisSettings.Snapshots(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, 3, 1);
-            TestMember only = group.start("n1", true);
+            TestMember only = group.start("n1");
             group.awaitLeader();
 
             for (int round = 0; round < 4; round++) {
@@ -202,7 +202,7 @@ class RatisSnapshotsTest {
             await().atMost(TestGroup.LIMIT).until(() -> bytesOf(log) <= 3 << 20);
             long digest = only.state.digest();
             group.kill("n1");
-            assertThat(group.start("n1", false).state.digest()).isEqualTo(digest);
+            assertThat(group.start("n1").state.digest()).isEqualTo(digest);
         }
     }
 
@@ -223,7 +223,7 @@ class RatisSnapshotsTest {
             purgeLogs(group, 3);
             long zxid = group.awaitLeader().state.zxid();
 
-            TestMember back = group.start(lagging, false);
+            TestMember back = group.start(lagging);
             group.awaitEqual(zxid);
             fill(group, "/later", 1);
             zxid = group.awaitLeader().state.zxid();
@@ -237,7 +237,7 @@ class RatisSnapshotsTest {
 
             long digest = back.state.digest();
             group.kill(lagging);
-            TestMember again = group.start(lagging, false);
+            TestMember again = group.start(lagging);
             group.awaitEqual(zxid);
             assertThat(again.state.digest()).isEqualTo(digest);
         }
@@ -292,7 +292,7 @@ class RatisSnapshotsTest {
                 return false;
             });
             try {
-                TestMember back = group.start(lagging, false);
+                TestMember back = group.start(lagging);
                 assertThat(installed.await(20, TimeUnit.SECONDS)).isTrue();
                 fill(group, "/meanwhile", 6);
                 group.awaitLeader().node.takeSnapshot().get(10, TimeUnit.SECONDS);
@@ -326,7 +326,7 @@ class RatisSnapshotsTest {
     void damagedSnapshotIsSetAsideAndThePreviousSnapshotIsUsed() throws Exception {
         try (TestGroup group = new TestGroup(directory, 1)) {
             group.log = new RatisSettings.Log(1 << 20, 1 << 20, 64 << 10, 1_000, Long.MAX_VALUE);
-            TestMember only = group.start("n1", true);
+            TestMember only = group.start("n1");
             group.awaitLeader();
             only.create("/a").get(10, TimeUnit.SECONDS);
             only.node.takeSnapshot().get(10, TimeUnit.SECONDS);
@@ -337,7 +337,7 @@ class RatisSnapshotsTest {
             Path newest = snapshotFiles(group, "n1").get(1);
             flipByte(newest, 3);
 
-            TestMember back = group.start("n1", false);
+            TestMember back = group.start("n1");
 
             group.awaitEqual(2);
             assertThat(back.state.digest()).isEqualTo(digest);
@@ -363,7 +363,7 @@ class RatisSnapshotsTest {
             String content = Files.readString(md5);
             Files.writeString(md5, "");
 
-            TestMember back = group.start("n1", false);
+            TestMember back = group.start("n1");
 
             group.awaitEqual(zxid);
             assertThat(back.state.digest()).isEqualTo(digest);
@@ -384,14 +384,14 @@ class RatisSnapshotsTest {
             Path elsewhere = Files.move(newest, directory.resolve("elsewhere"));
             Files.createSymbolicLink(newest, newest);
 
-            assertThatThrownBy(() -> group.start("n1", false))
+            assertThatThrownBy(() -> group.start("n1"))
                     .isInstanceOf(StartRejectedException.class)
                     .hasMessageContaining("cannot be read")
                     .hasMessageContaining(newest.toString())
                     .hasMessageNotContaining("Exception");
 
             Files.move(elsewhere, newest, StandardCopyOption.REPLACE_EXISTING);
-            group.start("n1", false);
+            group.start("n1");
             group.awaitEqual(zxid);
         }
     }
@@ -410,7 +410,7 @@ class RatisSnapshotsTest {
             Path received = Files.createDirectories(raft.resolve("tmp").resolve("snapshot-1"));
             Files.writeString(received.resolve("snapshot.1_900"), "half of it");
 
-            TestMember back = group.start("n1", false);
+            TestMember back = group.start("n1");
 
             group.awaitEqual(zxid);
             assertThat(back.state.digest()).isEqualTo(digest);
@@ -429,7 +429,7 @@ class RatisSnapshotsTest {
             flipByte(snapshotFiles(group, "n1").get(1), 3);
 
             for (int start = 0; start < 2; start++) {
-                assertThatThrownBy(() -> group.start("n1", false))
+                assertThatThrownBy(() -> group.start("n1"))
                         .isInstanceOf(StartRejectedException.class)
                         .hasMessageContaining("entries are missing");
             }
@@ -446,7 +446,7 @@ class RatisSnapshotsTest {
             group.kill(damaged);
             flipByte(snapshotFiles(group, damaged).get(1), 3);
 
-            assertThatThrownBy(() -> group.start(damaged, false))
+            assertThatThrownBy(() -> group.start(damaged))
                     .isInstanceOf(StartRejectedException.class)
                     .hasMessageContaining("entries are missing");
 
@@ -469,7 +469,7 @@ class RatisSnapshotsTest {
             Files.delete(snapshot.getParent().resolveSibling("current").resolve("log_inprogress_0"));
 
             for (int start = 0; start < 2; start++) {
-                assertThatThrownBy(() -> group.start("n1", false))
+                assertThatThrownBy(() -> group.start("n1"))
                         .isInstanceOf(StartRejectedException.class)
                         .hasMessageContaining("must not vote again");
             }

@@ -39,7 +39,7 @@ class ReplacedFieldsTest {
                     assertThat(openFile(member)).isEqualTo(isSuitable ? "DirectLogFile" : "FileChannelImpl");
                 }
                 group.kill("n1");
-                TestMember restarted = group.start("n1", false);
+                TestMember restarted = group.start("n1");
                 group.awaitEqual(zxid);
                 assertThat(restarted.state.digest()).isEqualTo(member.state.digest());
             }

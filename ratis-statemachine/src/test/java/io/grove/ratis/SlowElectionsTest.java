@@ -164,7 +164,7 @@ class SlowElectionsTest {
         group.nominate(group.idOf(candidate));
         await().atMost(TestGroup.LIMIT).until(() -> files.get(leader).writes() > 0);
 
-        group.start(absent, false);
+        group.start(absent);
 
         awaitLeaderAmong(List.of(candidate));
     }

@@ -19,7 +19,7 @@ class SnapshotScheduleTest {
     private SnapshotSchedule schedule() {
         try (TestGroup group = new TestGroup(directory, 1)) {
             group.snapshots = RatisSettings.Snapshots.DEFAULT;
-            return new SnapshotSchedule(group.settings("n1", true));
+            return new SnapshotSchedule(group.settings("n1"));
         }
     }
 

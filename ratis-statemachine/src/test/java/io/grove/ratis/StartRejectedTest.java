@@ -49,18 +49,10 @@ class StartRejectedTest {
     }
 
     @Test
-    void emptyDirectoryWithoutBootstrap() {
-        assertThat(rejection(settings("c1", self, false)))
-                .startsWith("NOT_INITIALISED")
-                .contains("bootstrap");
-        assertThat(data.resolve("raft")).doesNotExist();
-    }
-
-    @Test
     void directoryOfAnotherCluster() throws Exception {
         runOnce();
 
-        assertThat(rejection(settings("c2", self, true)))
+        assertThat(rejection(settings("c2", self)))
                 .startsWith("OTHER_CLUSTER")
                 .contains("'c1'")
                 .contains("'c2'");
@@ -71,7 +63,7 @@ class StartRejectedTest {
         runOnce();
         Member other = TestPeers.at("n2", self.raftAddress());
 
-        assertThat(rejection(settings("c1", other, true)))
+        assertThat(rejection(settings("c1", other)))
                 .startsWith("OTHER_MEMBER")
                 .contains("'n1'")
                 .contains("'n2'");
@@ -82,7 +74,7 @@ class StartRejectedTest {
         runOnce();
         Files.delete(data.resolve("grove.member"));
 
-        assertThat(rejection(settings("c1", self, true))).startsWith("MARKER_MISSING");
+        assertThat(rejection(settings("c1", self))).startsWith("MARKER_MISSING");
     }
 
     @Test
@@ -94,9 +86,7 @@ class StartRejectedTest {
             }
         }
 
-        assertThat(rejection(settings("c1", self, true)))
-                .startsWith("UNUSABLE_DATA")
-                .contains("its log is gone");
+        assertThat(rejection(settings("c1", self))).startsWith("UNUSABLE_DATA").contains("its log is gone");
     }
 
     @Test
@@ -105,7 +95,7 @@ class StartRejectedTest {
         for (String damaged : List.of("", "format=\\u00zz")) {
             Files.writeString(data.resolve("grove.member"), damaged);
 
-            assertThat(rejection(settings("c1", self, true)))
+            assertThat(rejection(settings("c1", self)))
                     .startsWith("UNUSABLE_DATA")
                     .contains("grove.member");
         }
@@ -113,12 +103,12 @@ class StartRejectedTest {
 
     @Test
     void directoryInUse() throws Exception {
-        RatisNode running = new TestMember(settings("c1", self, true)).node;
+        RatisNode running = new TestMember(settings("c1", self)).node;
         running.start();
         try {
             Member sameDirectory = TestPeers.next(self.id().value());
 
-            assertThat(rejection(settings("c1", sameDirectory, true))).startsWith("FOLDER_IN_USE");
+            assertThat(rejection(settings("c1", sameDirectory))).startsWith("FOLDER_IN_USE");
         } finally {
             running.close();
         }
@@ -129,9 +119,7 @@ class StartRejectedTest {
         Files.writeString(temporary.resolve("file"), "");
         data = temporary.resolve("file").resolve("data");
 
-        assertThat(rejection(settings("c1", self, true)))
-                .startsWith("NOT_WRITABLE")
-                .contains(data.toString());
+        assertThat(rejection(settings("c1", self))).startsWith("NOT_WRITABLE").contains(data.toString());
     }
 
     /** An unfinished snapshot is deleted before the member checks the free space. */
@@ -139,7 +127,6 @@ class StartRejectedTest {
     void tooLittleSpace() throws IOException {
         RatisSettings.Storage storage = new RatisSettings.Storage(
                 data,
-                true,
                 new RatisSettings.Disk(Long.MAX_VALUE, 10_000),
                 RatisSettings.Log.DEFAULT,
                 RatisSettings.Snapshots.DEFAULT,
@@ -161,7 +148,7 @@ class StartRejectedTest {
     @Test
     void portInUse() throws Exception {
         try (ServerSocket taken = new ServerSocket(self.raftPort(), 1, InetAddress.getLoopbackAddress())) {
-            assertThat(rejection(settings("c1", self, true)))
+            assertThat(rejection(settings("c1", self)))
                     .startsWith("PORT_IN_USE")
                     .contains(Integer.toString(taken.getLocalPort()));
         }
@@ -173,7 +160,7 @@ class StartRejectedTest {
         Path log = logDirectory();
         Files.move(log.resolve("log_inprogress_0"), log.resolve("log_inprogress_7"));
 
-        assertThat(rejection(settings("c1", self, true))).startsWith("LOG_GAP").contains("entry 7");
+        assertThat(rejection(settings("c1", self))).startsWith("LOG_GAP").contains("entry 7");
     }
 
     @Test
@@ -184,9 +171,7 @@ class StartRejectedTest {
         bytes[12] ^= 1;
         Files.write(file, bytes);
 
-        assertThat(rejection(settings("c1", self, true)))
-                .startsWith("LOG_DAMAGED")
-                .contains("log_inprogress_0");
+        assertThat(rejection(settings("c1", self))).startsWith("LOG_DAMAGED").contains("log_inprogress_0");
     }
 
     /** The start succeeds, because a crash leaves such a record. */
@@ -200,7 +185,7 @@ class StartRejectedTest {
 
         runOnce();
 
-        TestMember back = new TestMember(settings("c1", self, false));
+        TestMember back = new TestMember(settings("c1", self));
         back.node.start();
         await().atMost(TestGroup.LIMIT).until(() -> back.created.size() == 2);
         back.node.close();
@@ -213,21 +198,20 @@ class StartRejectedTest {
         byte[] bytes = Files.readAllBytes(file);
         Files.write(file, Arrays.copyOf(bytes, bytes.length - 5));
 
-        assertThat(rejection(settings("c1", self, true))).startsWith("LOG_SHORT");
+        assertThat(rejection(settings("c1", self))).startsWith("LOG_SHORT");
     }
 
     @Test
     void failedStartReleasesTheDirectoryAndThePort() throws Exception {
-        rejection(settings("c1", self, false));
-
         runOnce();
+        rejection(settings("c2", self));
+
         runOnce();
     }
 
-    private RatisSettings settings(String cluster, Member member, boolean bootstrap) {
+    private RatisSettings settings(String cluster, Member member) {
         RatisSettings.Storage storage = new RatisSettings.Storage(
                 data,
-                bootstrap,
                 new RatisSettings.Disk(0, 10_000),
                 RatisSettings.Log.DEFAULT,
                 RatisSettings.Snapshots.DEFAULT,
@@ -243,7 +227,7 @@ class StartRejectedTest {
      * machine pause it steps down, and then leads again.
      */
     private void runOnce() throws Exception {
-        TestMember member = new TestMember(settings("c1", self, true));
+        TestMember member = new TestMember(settings("c1", self));
         member.node.start();
         await().atMost(TestGroup.LIMIT).until(() -> member.leads() && isAcknowledged(member.create("/a")));
         await().atMost(TestGroup.LIMIT)

@@ -77,7 +77,7 @@ class StartupTimeoutsTest {
             group.kill("n2");
             group.kill("n1");
 
-            RaftServer.Division restarted = group.start("n1", true).division();
+            RaftServer.Division restarted = group.start("n1").division();
 
             long extendedTimeoutMs = 5L * group.timing.electionTimeoutMinMs();
             await().atMost(TestGroup.LIMIT).until(() -> restarted.properties().minRpcTimeoutMs() == extendedTimeoutMs);

@@ -44,7 +44,6 @@ class StoppedMemberTest {
         Member self = TestPeers.next("n1");
         RatisSettings.Storage storage = new RatisSettings.Storage(
                 data,
-                true,
                 new RatisSettings.Disk(0, 10_000),
                 // As by default, the log reaches back to the snapshot before the newest.
                 new RatisSettings.Log(1 << 20, 1 << 20, 64 << 10, 100, Long.MAX_VALUE),

@@ -81,10 +81,10 @@ public final class TestGroup implements AutoCloseable {
         return directory.resolve(id);
     }
 
-    public RatisSettings settings(String id, boolean bootstrap) {
+    public RatisSettings settings(String id) {
         MemberId self = new MemberId(id);
-        RatisSettings.Storage storage = new RatisSettings.Storage(
-                directory(id), bootstrap, disk, log, snapshots, restoreFrom, START_MS, history);
+        RatisSettings.Storage storage =
+                new RatisSettings.Storage(directory(id), disk, log, snapshots, restoreFrom, START_MS, history);
         return new RatisSettings(
                 cluster, self, view.apply(self, members), "127.0.0.1", storage, timing, PeerTls.OFF, PeerRoute.NONE);
     }
@@ -92,13 +92,13 @@ public final class TestGroup implements AutoCloseable {
     /** Bootstraps and starts all members. */
     public TestGroup start() throws StartRejectedException {
         for (Member member : members) {
-            start(member.id().value(), true);
+            start(member.id().value());
         }
         return this;
     }
 
-    public TestMember start(String id, boolean bootstrap) throws StartRejectedException {
-        TestMember member = new TestMember(settings(id, bootstrap), knownFeatureLevel, transport);
+    public TestMember start(String id) throws StartRejectedException {
+        TestMember member = new TestMember(settings(id), knownFeatureLevel, transport);
         member.recordsPaths = recordsPaths;
         member.stateObserver = stateObserver;
         start(member);
@@ -131,7 +131,7 @@ public final class TestGroup implements AutoCloseable {
 
     /** Starts a removed initial member, which rejoins at its old address. */
     TestMember rejoin(String id) throws StartRejectedException {
-        return join(settings(id, true));
+        return join(settings(id));
     }
 
     private TestMember join(RatisSettings settings) throws StartRejectedException {
@@ -149,7 +149,7 @@ public final class TestGroup implements AutoCloseable {
     private RatisSettings settingsOf(Member joiner) {
         List<Member> known = Stream.concat(members.stream(), Stream.of(joiner)).toList();
         RatisSettings.Storage storage = new RatisSettings.Storage(
-                directory(joiner.id().value()), false, disk, log, snapshots, restoreFrom, START_MS, history);
+                directory(joiner.id().value()), disk, log, snapshots, restoreFrom, START_MS, history);
         return new RatisSettings(
                 cluster, joiner.id(), known, "127.0.0.1", storage, timing, PeerTls.OFF, PeerRoute.NONE);
     }

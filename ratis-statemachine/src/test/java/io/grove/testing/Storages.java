@@ -13,6 +13,6 @@ public final class Storages {
 
     /** The defaults, for a directory that may be initialised. */
     public static Storage in(Path directory) {
-        return new Storage(directory, true, Disk.DEFAULT, Log.DEFAULT, Snapshots.DEFAULT, null, 0, History.OFF);
+        return new Storage(directory, Disk.DEFAULT, Log.DEFAULT, Snapshots.DEFAULT, null, 0, History.OFF);
     }
 }

@@ -1,5 +1,6 @@
 package io.grove.server;
 
+import io.grove.api.internal.health.InitialMembers;
 import io.grove.ratis.directory.RatisSettings;
 import io.grove.replication.Member;
 import io.grove.replication.PeerRoute;
@@ -12,14 +13,11 @@ import io.grove.server.config.Settings;
 import io.grove.server.members.Newcomer;
 import io.grove.server.pipeline.RequestPipeline;
 import java.util.List;
-import java.util.Set;
 import java.util.function.LongSupplier;
 
 /** Converts {@link GroveConfig} into the settings objects of components that do not depend on that class. */
 final class CoreSettings {
     /** The allowed numbers of initial members. */
-    private static final Set<Integer> GROUP_SIZES = Set.of(1, 3, 5);
-
     private CoreSettings() {}
 
     static RatisSettings ratis(GroveConfig config, PeerTls tls, LongSupplier clock) {
@@ -62,14 +60,10 @@ final class CoreSettings {
         if (config.get(Settings.JOIN)) {
             return Newcomer.Entry.JOIN;
         }
-        if (!hasInitialSize(config)) {
+        if (!InitialMembers.isValidCount(config.ensemble().members().size())) {
             return Newcomer.Entry.WAIT;
         }
         return config.get(Settings.BOOTSTRAP) ? Newcomer.Entry.BEGIN : Newcomer.Entry.ON_REQUEST;
-    }
-
-    private static boolean hasInitialSize(GroveConfig config) {
-        return GROUP_SIZES.contains(config.ensemble().members().size());
     }
 
     /** The largest request that fits into this member's log. */
@@ -85,7 +79,6 @@ final class CoreSettings {
         int snapshotEntries = config.get(Settings.SNAPSHOT_ENTRIES);
         return new RatisSettings.Storage(
                 config.get(Settings.DATA),
-                hasInitialSize(config),
                 new RatisSettings.Disk(
                         config.get(Settings.DISK_FREE_MIN),
                         config.get(Settings.DISK_STALL_MAX),

@@ -1,5 +1,6 @@
 package io.grove.test;
 
+import io.grove.api.internal.health.InitialMembers;
 import io.grove.client.ClientConfig;
 import io.grove.client.GroveClient;
 import java.util.List;
@@ -33,8 +34,8 @@ public final class TestEnsemble implements AutoCloseable {
      * @param members 1, 3 or 5; otherwise {@link IllegalArgumentException} is thrown
      */
     public static TestEnsemble start(int members) {
-        if (!List.of(1, 3, 5).contains(members)) {
-            throw new IllegalArgumentException("an ensemble has 1, 3 or 5 members, not " + members);
+        if (!InitialMembers.isValidCount(members)) {
+            throw new IllegalArgumentException("an ensemble has " + InitialMembers.COUNTS + " members, not " + members);
         }
         TestEnsemble ensemble = new TestEnsemble(members);
         try {

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param cluster name of the ensemble; the group's id is derived from it and from the initial members, so that members
  *     of two ensembles never mix
  * @param self this member, one of {@code members}
- * @param members the initial members, 1, 3 or 5, at bootstrap. Later the log contains the member list, and only this
- *     member's own entry is used, for the port that it binds
+ * @param members the initial members, at bootstrap. Later the log contains the member list, and only this member's own
+ *     entry is used, for the port that it binds
  * @param listenHost the address to bind, such as {@code 0.0.0.0}
  * @param storage where the log and the snapshots are, and how much is kept
  * @param timing timeouts between members
@@ -36,8 +36,6 @@ public record RatisSettings(
         PeerTls security,
         PeerRoute route) {
 
-    private static final Set<Integer> GROUP_SIZES = Set.of(1, 3, 5);
-
     /** Checks that the settings are consistent. */
     public RatisSettings {
         members = List.copyOf(members);
@@ -45,9 +43,6 @@ public record RatisSettings(
                 cluster.matches("[A-Za-z0-9_-]{1,63}"),
                 "cluster name '" + cluster + "' is not 1 to 63 letters, digits, '-' and '_'");
         require(!listenHost.isBlank(), "listen host is empty");
-        require(
-                !storage.bootstrap() || GROUP_SIZES.contains(members.size()),
-                members.size() + " members: a new ensemble needs 1, 3 or 5");
         Set<MemberId> ids = new HashSet<>();
         Set<String> addresses = new HashSet<>();
         for (Member member : members) {
@@ -63,7 +58,6 @@ public record RatisSettings(
                 .withBatchBytesMax(Math.max(storage.log().batchBytesMax(), Math.min(entryBytes, Log.BATCH_BYTES_MAX)));
         Storage enlarged = new Storage(
                 storage.directory(),
-                storage.bootstrap(),
                 storage.disk(),
                 log,
                 storage.snapshots(),
@@ -96,8 +90,6 @@ public record RatisSettings(
      * The data directory and its use.
      *
      * @param directory the directory; used by one member of one ensemble only
-     * @param bootstrap whether the directory may be initialised if it never was: otherwise an empty directory is
-     *     rejected, because a member that has forgotten its votes must not vote again
      * @param disk requirements on the disk
      * @param log the log
      * @param snapshots the snapshots
@@ -108,7 +100,6 @@ public record RatisSettings(
      */
     public record Storage(
             Path directory,
-            boolean bootstrap,
             Disk disk,
             Log log,
             Snapshots snapshots,

@@ -21,9 +21,7 @@ public final class StartRejectedException extends Exception {
 
     /** Why a member did not start. */
     public enum Reason {
-        /**
-         * The directory was never initialised, and bootstrap was not requested: perhaps an empty volume was mounted.
-         */
+        /** The directory belongs to a member that has not been added yet, and so can only join. */
         NOT_INITIALISED,
         /** The directory contains data, but not the marker that names its owner. */
         MARKER_MISSING,

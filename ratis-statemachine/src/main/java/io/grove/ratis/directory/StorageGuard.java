@@ -305,14 +305,8 @@ public final class StorageGuard implements AutoCloseable {
         }
     }
 
-    /** Bootstraps an ensemble without asking other members. The settings must enable bootstrap. */
+    /** Bootstraps an ensemble without asking other members. */
     public void bootstrap() throws IOException, StartRejectedException {
-        if (marker().state() == State.WAITING && !settings.storage().bootstrap()) {
-            throw new StartRejectedException(
-                    Reason.NOT_INITIALISED,
-                    "data directory " + directory + " was never initialised, and without bootstrap this member does not"
-                            + " start an ensemble: is the right volume mounted?");
-        }
         begin(standing.directories());
     }
 

@@ -66,7 +66,6 @@ class DamagedDirectoryTest {
         Member self = TestPeers.next("n1");
         RatisSettings.Storage storage = new RatisSettings.Storage(
                 data,
-                true,
                 new RatisSettings.Disk(0, 10_000),
                 new RatisSettings.Log(1 << 20, 1 << 20, 64 << 10, 0, Long.MAX_VALUE),
                 TestGroup.ON_DEMAND,

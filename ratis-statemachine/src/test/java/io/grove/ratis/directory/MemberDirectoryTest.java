@@ -26,7 +26,7 @@ class MemberDirectoryTest {
     @BeforeEach
     void enter() throws Exception {
         try (TestGroup group = new TestGroup(temporary, 1)) {
-            RatisSettings settings = group.settings("n1", true);
+            RatisSettings settings = group.settings("n1");
             data = settings.storage().directory();
             directory = new MemberDirectory(settings, FeatureLevel.KNOWN);
         }

@@ -27,14 +27,6 @@ class RatisSettingsTest {
         assertThat(settings.selfMember().raftPort()).isEqualTo(2_002);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {2, 4, 6})
-    void groupBeginsWithOneThreeOrFiveMembers(int size) {
-        assertThatThrownBy(() -> settings("c", "n1", members(size)))
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage(size + " members: a new ensemble needs 1, 3 or 5");
-    }
-
     @Test
     void memberIsListedOnce() {
         List<Member> twice = List.of(member("n1", "a:1"), member("n1", "b:1"), member("n3", "c:1"));

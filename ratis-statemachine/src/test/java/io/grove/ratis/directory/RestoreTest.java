@@ -60,12 +60,12 @@ class RestoreTest {
             long zxid = group.member("n1").state.zxid();
 
             group.kill("n1");
-            group.start("n1", true);
+            group.start("n1");
             group.awaitLeader();
             group.awaitEqual(zxid);
             group.kill("n1");
             group.restoreFrom = null;
-            group.start("n1", false);
+            group.start("n1");
             group.awaitLeader();
             group.awaitEqual(zxid);
         }
@@ -94,7 +94,7 @@ class RestoreTest {
         try (TestGroup group = new TestGroup(directory.resolve(name), 3)) {
             group.restoreFrom = backup("backup", old);
             for (String id : List.of("n1", "n2", "n3", "n1")) {
-                try (StorageGuard guard = StorageGuard.enter(group.settings(id, true), FeatureLevel.KNOWN)) {
+                try (StorageGuard guard = StorageGuard.enter(group.settings(id), FeatureLevel.KNOWN)) {
                     if (!guard.standing().isAdmitted()) {
                         guard.begin(Map.of(new MemberId("n1"), n1, new MemberId("n2"), n2, new MemberId("n3"), n3));
                     }
@@ -125,11 +125,11 @@ class RestoreTest {
     void membersWithDifferentBackupsGetDifferentGroupIds() throws Exception {
         try (TestGroup group = new TestGroup(directory.resolve("group"), 3)) {
             group.restoreFrom = backup("one", old);
-            group.start("n1", true);
+            group.start("n1");
             group.restoreFrom = backup("other", States.after(old, new Command.Barrier()));
-            group.start("n2", true);
+            group.start("n2");
             group.restoreFrom = null;
-            group.start("n3", true);
+            group.start("n3");
 
             assertThat(group.members().stream()
                             .map(member -> member.node.groupId())
@@ -155,7 +155,7 @@ class RestoreTest {
             assertRejected(group, Reason.BAD_BACKUP, "feature level");
 
             group.restoreFrom = backup("good", old);
-            group.start("n1", true);
+            group.start("n1");
             assertThat(group.member("n1").state.zxid()).isEqualTo(TestGroup.START_MS * 1_000);
         }
     }
@@ -170,7 +170,7 @@ class RestoreTest {
             assertRejected(group, Reason.NOT_EMPTY, "a restore needs an empty directory");
 
             group.restoreFrom = null;
-            group.start("n1", false);
+            group.start("n1");
             group.awaitLeader();
             assertThat(group.member("n1").created).containsExactly("/mine");
         }
@@ -204,7 +204,7 @@ class RestoreTest {
     }
 
     private static void assertRejected(TestGroup group, Reason reason, String message) {
-        assertThatThrownBy(() -> group.start("n1", true))
+        assertThatThrownBy(() -> group.start("n1"))
                 .isInstanceOfSatisfying(
                         StartRejectedException.class,
                         rejected -> assertThat(rejected.reason()).isEqualTo(reason))

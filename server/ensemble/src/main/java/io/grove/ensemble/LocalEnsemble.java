@@ -2,6 +2,7 @@ package io.grove.ensemble;
 
 import static io.grove.ensemble.Deadline.seconds;
 
+import io.grove.api.internal.health.InitialMembers;
 import io.grove.api.internal.net.FreePorts;
 import io.grove.client.MemberStatus;
 import java.time.Duration;
@@ -27,9 +28,6 @@ public final class LocalEnsemble implements AutoCloseable {
     private static final Duration LIVENESS_CHECK = Duration.ofMillis(500);
     private static final Duration START_STILL_MAX = Duration.ofSeconds(60);
     private static final Duration START_REPORT = Duration.ofSeconds(10);
-
-    /** The numbers of members with which an ensemble can begin. */
-    private static final Set<Integer> INITIAL_SIZES = Set.of(1, 3, 5);
 
     private volatile EnsembleLayout layout;
     private final Launcher launcher;
@@ -118,7 +116,7 @@ public final class LocalEnsemble implements AutoCloseable {
         arguments.addAll(layout.flags(id));
         if (joined.contains(id) && layout.members().size() > 1) {
             arguments.add("--join=true");
-        } else if (INITIAL_SIZES.contains(layout.members().size())) {
+        } else if (InitialMembers.isValidCount(layout.members().size())) {
             arguments.add("--bootstrap=true");
         }
         arguments.addAll(extraFlags);

@@ -2,6 +2,7 @@ package io.grove.server.config;
 
 import static java.util.Objects.requireNonNull;
 
+import io.grove.api.internal.health.InitialMembers;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,7 +14,6 @@ import java.util.Set;
  * together.
  */
 public final class ConfigLoader {
-    private static final Set<Integer> MEMBER_COUNTS = Set.of(1, 3, 5);
 
     private ConfigLoader() {}
 
@@ -99,8 +99,8 @@ public final class ConfigLoader {
         List<MemberAddress> members = config.get(Settings.MEMBERS);
         List<String> ids = members.stream().map(member -> member.id().value()).toList();
         boolean bootstraps = config.get(Settings.BOOTSTRAP);
-        if (bootstraps && !MEMBER_COUNTS.contains(members.size())) {
-            values.reject(Settings.MEMBERS, "1, 3 or 5 members when bootstrap is true");
+        if (bootstraps && !InitialMembers.isValidCount(members.size())) {
+            values.reject(Settings.MEMBERS, InitialMembers.COUNTS + " members when bootstrap is true");
         }
         if (bootstraps && config.get(Settings.JOIN)) {
             values.reject(Settings.JOIN, "false when bootstrap is true");

@@ -1,6 +1,6 @@
 package io.grove.server.members;
 
-import io.grove.api.internal.health.SizedLimits;
+import io.grove.api.internal.health.InitialMembers;
 import io.grove.command.FeatureLevel;
 import io.grove.ratis.RatisNode;
 import io.grove.ratis.directory.StartRejectedException;
@@ -12,10 +12,7 @@ import io.grove.server.members.FirstStart.Step;
 import io.grove.server.request.RejectionReason;
 import io.grove.server.time.Ticker;
 import io.grove.thread.Daemons;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
@@ -24,7 +21,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,18 +48,11 @@ public final class Newcomer implements AutoCloseable {
     private static final long LISTEN_MS = 3_000;
 
     private static final long CLOSE_MS = 10_000;
-    /** The time limit for this member to catch up with the leader. */
-    private static final long CATCH_UP_MS = SizedLimits.CATCH_UP_MAX.toMillis();
-
-    /** The delay after the first rejected readmission request; it doubles each time. */
-    private static final long REQUEST_FIRST_MS = 2_000;
-
-    private static final long REQUEST_MAX_MS = 60_000;
-
     private final Member self;
     private final Rules rules;
     private final RatisNode log;
-    private final MemberCalls calls;
+    private final MemberPoll poll;
+    private final Readmission readmission;
     private final Ticker ticker;
     private final Consumer<String> failed;
     private final WaitNotice notice;
@@ -74,15 +63,6 @@ public final class Newcomer implements AutoCloseable {
     private final CompletableFuture<Void> settled = new CompletableFuture<>();
 
     private volatile OptionalLong openedNanos = OptionalLong.empty();
-    private List<Member> listed = List.of();
-    /** The last readmission request to the leader. */
-    private CompletableFuture<?> request = CompletableFuture.completedFuture(null);
-
-    private long requestMs = REQUEST_FIRST_MS;
-
-    /** A clause that explains why TLS failed in the last polling round; empty if it did not. */
-    private String tlsFailure = "";
-
     private long begunNanos;
     private volatile int commonLevel = FeatureLevel.BASELINE;
 
@@ -119,7 +99,8 @@ public final class Newcomer implements AutoCloseable {
         this.self = self;
         this.rules = rules;
         this.log = log;
-        this.calls = calls;
+        this.poll = new MemberPoll(self, rules.named(), rules.restores(), log, calls);
+        this.readmission = new Readmission(self, calls);
         this.ticker = ticker;
         this.failed = failed;
         this.notice = new WaitNotice(self.id());
@@ -133,12 +114,12 @@ public final class Newcomer implements AutoCloseable {
      * @throws StartRejectedException when the member cannot start
      */
     public void start() throws StartRejectedException {
-        if (log.directory().isOutdated()) {
-            listed = log.directory().lastMembers().stream()
-                    .filter(member -> !member.id().equals(self.id()))
-                    .toList();
-        }
-        if (mayBegin() && noted().isEmpty() && rules.named().isEmpty() && listed.isEmpty() && !listensFirst()) {
+        poll.recall();
+        if (mayBegin()
+                && poll.noted().isEmpty()
+                && rules.named().isEmpty()
+                && !poll.knowsEnsemble()
+                && !listensFirst()) {
             commonLevel = log.knownFeatureLevel();
             log.start();
             entered(true);
@@ -182,15 +163,6 @@ public final class Newcomer implements AutoCloseable {
     private void entered(boolean isCreated) {
         log.directory().deleteInitFile();
         initRequests.end(isCreated);
-    }
-
-    /** The members that an earlier data directory of this member knew, and that the settings do not name. */
-    private List<Member> noted() throws StartRejectedException {
-        return rules.restores() ? List.of() : log.directory().note().read();
-    }
-
-    private List<Member> callers() {
-        return rules.restores() ? List.of() : log.recognition().callers();
     }
 
     /** Other members can call this member from now on. */
@@ -271,7 +243,7 @@ public final class Newcomer implements AutoCloseable {
         UUID own = log.groupId();
         @Nullable Step before = null;
         while (true) {
-            List<Response> responses = queryMembers();
+            List<Response> responses = poll.query();
             Step step = FirstStart.decide(
                     new FirstStart.Self(
                             self,
@@ -280,7 +252,7 @@ public final class Newcomer implements AutoCloseable {
                             rules.entry() != Entry.JOIN,
                             log.directory().isOutdated()),
                     responses);
-            boolean hasNewMembers = learn(responses);
+            boolean hasNewMembers = poll.learn(responses);
             if (hasEnsemble(responses) && !(step instanceof Step.Begin)) {
                 // An order to create the ensemble must not outlast the proof that it exists.
                 log.directory().deleteInitFile();
@@ -311,7 +283,7 @@ public final class Newcomer implements AutoCloseable {
                         log.directory().missVote();
                     }
                     if (rules.rejoinsAutomatically()) {
-                        requestReadmission(lost.leader());
+                        readmission.request(lost.leader());
                     }
                     await(new Step.Wait(lost.reason(), lost.leader().groupId()));
                 }
@@ -335,7 +307,7 @@ public final class Newcomer implements AutoCloseable {
     private void awaitOrder() throws InterruptedException {
         String problem = "no member has data: mount the right volumes, or ";
         if (rules.entry() == Entry.WAIT) {
-            problem += "list 1, 3 or 5 members for a new ensemble";
+            problem += "list " + InitialMembers.COUNTS + " members for a new ensemble";
             initRequests.reject(RejectionReason.BAD_ARGUMENTS, problem);
         } else {
             problem += "create a new ensemble with 'grove init'";
@@ -369,114 +341,21 @@ public final class Newcomer implements AutoCloseable {
      * another member's address is no reason to exit.
      */
     private void requestVote() throws InterruptedException {
-        if (!request.isDone()) {
+        if (readmission.isPending()) {
             return;
         }
         try {
-            FirstStart.leader(queryMembers()).ifPresent(this::requestReadmission);
+            FirstStart.leader(poll.query()).ifPresent(readmission::request);
         } catch (StartRejectedException e) {
             LOG.warn("event=return_refused member={} reason=\"{}\"", self.id(), e.getMessage());
         }
     }
 
-    /**
-     * Requests readmission: the leader removes this member's vote, sends it the whole state, and restores the vote. One
-     * request at a time.
-     */
-    private void requestReadmission(Description leader) {
-        if (!request.isDone()) {
-            return;
-        }
-        LOG.info(
-                "event=return_requested member={} leader={}",
-                self.id(),
-                leader.self().id());
-        MemberChange.Applicant applicant = new MemberChange.Applicant(
-                self.id().value(), self.raftAddress(), self.peerAddress(), self.clientAddress());
-        long pauseMs = requestMs;
-        requestMs = Math.min(REQUEST_MAX_MS, 2 * requestMs);
-        request = calls.change(
-                        leader.self().peerAddress(),
-                        new ChangeOrder(new MemberChange.Replace(self.id(), applicant), false, CATCH_UP_MS))
-                .handle((members, failure) -> {
-                    if (failure != null) {
-                        LOG.info("event=return_refused member={} reason=\"{}\"", self.id(), failure.getMessage());
-                    }
-                    return members;
-                })
-                .thenCompose(members ->
-                        new CompletableFuture<>().completeOnTimeout(members, pauseMs, TimeUnit.MILLISECONDS));
-    }
-
-    /**
-     * Queries all members concurrently: those in the settings, those in the ensemble's last reported member list, and
-     * those that may have data from an earlier directory of this member.
-     */
-    private List<Response> queryMembers() throws InterruptedException, StartRejectedException {
-        Map<String, Member> asked = new LinkedHashMap<>();
-        listed.forEach(member -> asked.put(member.id().value(), member));
-        rules.named().forEach(member -> asked.put(member.id().value(), member));
-        Set<Member> expected = Set.copyOf(asked.values());
-        Stream.concat(noted().stream(), callers().stream())
-                .filter(member -> !member.id().equals(self.id()))
-                .forEach(member -> asked.putIfAbsent(member.id().value(), member));
-        Map<Member, CompletableFuture<Description>> requests = new LinkedHashMap<>();
-        asked.values().forEach(member -> requests.put(member, calls.describe(member.peerAddress())));
-        List<Response> responses = new ArrayList<>();
-        tlsFailure = "";
-        for (Map.Entry<Member, CompletableFuture<Description>> request : requests.entrySet()) {
-            Description found = response(request.getValue());
-            // Ignore members of another ensemble: an old copy of the data directory may be discarded only to rejoin its
-            // own ensemble.
-            boolean isForeign =
-                    found != null && found.isAdmitted() && log.directory().isOutdated() && !found.isWith(log);
-            if (found == null || found.isAdmitted() || expected.contains(request.getKey())) {
-                responses.add(new Response(request.getKey(), isForeign ? null : found));
-            }
-        }
-        return responses;
-    }
-
-    private @Nullable Description response(CompletableFuture<Description> request)
-            throws InterruptedException, StartRejectedException {
-        try {
-            return request.get();
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof ChangeRejectedException rejected
-                    && rejected.rejection().reason() == RejectionReason.BAD_ARGUMENTS) {
-                throw new StartRejectedException(
-                        Reason.OTHER_CLUSTER, rejected.rejection().message());
-            }
-            if (e.getCause() instanceof ChangeRejectedException rejected
-                    && rejected.rejection().message().startsWith(MemberCalls.TLS_FAILED)) {
-                tlsFailure = "; " + rejected.rejection().message();
-            }
-            return null;
-        }
-    }
-
-    /** Remembers the members of the ensemble; returns whether some of them have not been asked yet. */
-    private boolean learn(List<Response> responses) {
-        List<Member> found = responses.stream()
-                .map(Response::description)
-                .filter(description -> description != null && description.isAdmitted())
-                .flatMap(description -> description.membership().all())
-                .filter(member -> !member.id().equals(self.id()))
-                .distinct()
-                .toList();
-        if (found.isEmpty()) {
-            return false;
-        }
-        listed = found;
-        return found.stream()
-                .anyMatch(member -> responses.stream()
-                        .noneMatch(response -> response.asked().id().equals(member.id())));
-    }
-
     private void await(Step.Wait step) throws InterruptedException, StartRejectedException {
         long now = ticker.nanos();
         long waitedMs = TimeUnit.NANOSECONDS.toMillis(now - begunNanos);
-        boolean isKnown = !listed.isEmpty();
+        boolean isKnown = poll.knowsEnsemble();
+        String tlsFailure = poll.tlsFailure();
         log.directory().seek(step.groupId());
         if (isKnown) {
             settled.complete(null);
@@ -486,7 +365,7 @@ public final class Newcomer implements AutoCloseable {
                     "join=true, but this member found no ensemble: " + step.reason()
                             + (tlsFailure.isEmpty() ? "; the setting members must name a running member" : tlsFailure));
         }
-        String reason = isKnown || noted().isEmpty()
+        String reason = isKnown || poll.noted().isEmpty()
                 ? step.reason()
                 : step.reason() + "; to start a new ensemble without the members in file "
                         + log.directory().note().file() + ", delete it";

@@ -47,7 +47,7 @@ enum Repair {
     FOUNDER_HAS_NOTE(
             List.of(Accident.FOUNDER_EMPTIED),
             Set.of(Promise.ONE_ENSEMBLE_SERVES, Promise.NO_WRITE_IS_LOST),
-            server("members/Newcomer", "rules.restores() ? List.of() : log.directory().note().read()", "List.of()")),
+            server("members/MemberPoll", "restores ? List.of() : log.directory().note().read()", "List.of()")),
     /** A member votes for a candidate that its old member list does not have. */
     VOTE_BEYOND_LIST(
             List.of(Accident.REPLACE, Accident.OTHER_MAJORITY),

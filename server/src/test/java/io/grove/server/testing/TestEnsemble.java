@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.grove.access.Administrators;
+import io.grove.api.internal.health.InitialMembers;
 import io.grove.api.internal.net.FreePorts;
 import io.grove.api.v1.ClusterServiceGrpc;
 import io.grove.api.v1.DeleteRequest;
@@ -211,7 +212,7 @@ public final class TestEnsemble implements AutoCloseable {
         boolean mayBegin = flags.stream()
                 .noneMatch(flag -> flag.startsWith("--bootstrap=")
                         || flag.equals("--join=true")
-                        || (flag.startsWith("--members=") && !List.of(1, 3, 5).contains(flag.split(",", -1).length)));
+                        || (flag.startsWith("--members=") && !InitialMembers.isValidCount(flag.split(",", -1).length)));
         List<String> all = new ArrayList<>(flags);
         if (mayBegin) {
             all.add("--bootstrap=true");

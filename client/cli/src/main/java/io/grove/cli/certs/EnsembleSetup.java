@@ -1,5 +1,6 @@
 package io.grove.cli.certs;
 
+import io.grove.api.internal.health.InitialMembers;
 import io.grove.cli.certs.CertsException.Reason;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
-import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -39,7 +39,9 @@ public record EnsembleSetup(String cluster, List<String> members, String setting
             require(!add(members, member), "two members have the same host and ports");
             CertificateFolder.rejectExisting(settingsFile(directory, member), advice);
         }
-        require(Set.of(1, 3, 5).contains(members.size()), "an ensemble starts with 1, 3 or 5 members");
+        require(
+                InitialMembers.isValidCount(members.size()),
+                "an ensemble starts with " + InitialMembers.COUNTS + " members");
         // All members share the admin port's password, so that one scrape job reaches them.
         String settings = template("member.properties")
                 .replace("@PASSWORD@", UUID.randomUUID().toString());

@@ -2,6 +2,7 @@ package io.grove.deploy.chaos;
 
 import static io.grove.ensemble.Deadline.seconds;
 
+import io.grove.api.internal.health.InitialMembers;
 import io.grove.deploy.chaos.environment.Equipment;
 import io.grove.deploy.chaos.environment.Network;
 import io.grove.deploy.chaos.environment.Theme;
@@ -115,8 +116,8 @@ public final class ChaosCommand implements Callable<Integer> {
             }
             themes.add(theme);
         }
-        if (memberCount != 1 && memberCount != 3 && memberCount != 5) {
-            System.err.println("grove: --members is " + memberCount + ", and has to be 1, 3 or 5");
+        if (!InitialMembers.isValidCount(memberCount)) {
+            System.err.println("grove: --members is " + memberCount + ", and has to be " + InitialMembers.COUNTS);
             return USAGE;
         }
         if (themes.isEmpty()) {

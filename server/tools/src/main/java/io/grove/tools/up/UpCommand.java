@@ -2,6 +2,7 @@ package io.grove.tools.up;
 
 import static io.grove.ensemble.Deadline.seconds;
 
+import io.grove.api.internal.health.InitialMembers;
 import io.grove.api.internal.platform.Platform;
 import io.grove.cli.ClientVariables;
 import io.grove.cli.JsonLine;
@@ -80,11 +81,9 @@ public final class UpCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        if (basePort < 0
-                || basePort > EnsembleLayout.BASE_PORT_MAX
-                || !List.of(1, 3, 5).contains(members)) {
-            err.println("grove: --base-port must be 0 to " + EnsembleLayout.BASE_PORT_MAX
-                    + ", and --members must be 1, 3 or 5");
+        if (basePort < 0 || basePort > EnsembleLayout.BASE_PORT_MAX || !InitialMembers.isValidCount(members)) {
+            err.println("grove: --base-port must be 0 to " + EnsembleLayout.BASE_PORT_MAX + ", and --members must be "
+                    + InitialMembers.COUNTS);
             return 2;
         }
         try {
