@@ -1,6 +1,7 @@
 package io.grove.machine;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.util.Objects.requireNonNull;
 
 import io.grove.command.ErrorCode;
 import io.grove.command.Feature;
@@ -10,13 +11,15 @@ import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Rejects a contender of Curator or kazoo that would take a lock beside an earlier contender, because its library does
- * not recognize the earlier one's name. Grove's libraries recognize all names, so their contenders need no check.
+ * not recognize the earlier one's name. Grove's libraries recognize all of their siblings. Curator's semaphore, which
+ * is also its non-reentrant mutex, keeps its holders one level deeper, so it and all other recipes overlook each other.
  *
  * <p>Only names exactly as the three libraries generate them count. Any other sequential znode may be no lock, or
  * follow unknown rules. The names decide the results of logged commands, so changing them needs a feature level.
@@ -46,6 +49,9 @@ final class ContenderCheck {
 
     private static final String SHARED = "shared ";
 
+    /** The child of a path that contains the holders of Curator's semaphore. */
+    private static final String LEASES = "leases";
+
     /** A recipe of another library. It recognizes contenders by the marker before their sequence number. */
     private enum Recipe {
         KAZOO("kazoo's lock", KAZOO_START, "__lock__", "__rlock__"),
@@ -68,21 +74,12 @@ final class ContenderCheck {
         /** The recipe that generates names with this prefix; null if there is none. */
         static @Nullable Recipe of(String prefix) {
             for (Recipe recipe : values()) {
-                if (recipe.generates(prefix, recipe.marker) || recipe.generates(prefix, recipe.otherMarker)) {
+                if (consistsOf(prefix, recipe.start, recipe.marker)
+                        || consistsOf(prefix, recipe.start, recipe.otherMarker)) {
                     return recipe;
                 }
             }
             return null;
-        }
-
-        private boolean generates(String prefix, String end) {
-            return prefix.length() == start.length() + end.length()
-                    && prefix.endsWith(end)
-                    && IntStream.range(0, start.length()).allMatch(i -> fits(prefix.charAt(i), start.charAt(i)));
-        }
-
-        private static boolean fits(char actual, char expected) {
-            return expected == 'x' ? HEX_DIGITS.indexOf(actual) >= 0 : actual == expected;
         }
 
         boolean recognizes(String prefix) {
@@ -94,25 +91,45 @@ final class ContenderCheck {
 
     /** The reason why this new sequential znode may not join its siblings; null if it may. */
     static @Nullable Rejection rejection(Draft draft, ZnodePath path, Znode parent) {
-        String prefix = prefix(path.name());
-        Recipe recipe = Recipe.of(prefix);
-        if (recipe == null || !draft.has(CHECK) || !overlooksAny(recipe, isReader(prefix), parent)) {
+        if (!draft.has(CHECK)) {
             return null;
         }
+        String prefix = prefix(path.name());
+        if (isLease(prefix) && path.parent().name().equals(LEASES)) {
+            ZnodePath lock = path.parent().parent();
+            boolean isTaken = hasEphemeral(requireNonNull(draft.find(lock)), (other, _) -> isContender(other));
+            return isTaken ? overlooking("Curator's semaphore", lock) : null;
+        }
+        Znode leases = parent.child(LEASES);
+        if (leases != null && isContender(prefix) && hasEphemeral(leases, (other, _) -> isLease(other))) {
+            return overlooking("a lock or election beside Curator's semaphore", path.parent());
+        }
+        Recipe recipe = Recipe.of(prefix);
+        return recipe != null && hasEphemeral(parent, (other, znode) -> overlooks(recipe, prefix, other, znode))
+                ? overlooking(recipe.title, path.parent())
+                : null;
+    }
+
+    private static Rejection overlooking(String contender, ZnodePath lock) {
         return Rejection.of(
                 ErrorCode.BAD_ARGUMENTS,
-                recipe.title + " would overlook an earlier contender for " + path.parent()
+                contender + " would overlook an earlier contender for " + lock
                         + ", and both would hold it: use one recipe and one naming for a path");
     }
 
-    private static boolean overlooksAny(Recipe recipe, boolean isReader, Znode parent) {
+    /** Whether an ephemeral sequential child passes a test of its name's prefix and its znode. */
+    private static boolean hasEphemeral(Znode parent, BiPredicate<String, Znode> test) {
         for (String start : STARTS) {
             int searched = 0;
             for (Map.Entry<String, Znode> child : parent.children().entriesFrom(start)) {
-                if (!child.getKey().startsWith(start) || searched++ == SEARCHED_MAX) {
+                String name = child.getKey();
+                if (!name.startsWith(start) || searched++ == SEARCHED_MAX) {
                     break;
                 }
-                if (overlooks(recipe, isReader, child.getKey(), child.getValue())) {
+                String prefix = prefix(name);
+                if (child.getValue().kind() == NodeKind.EPHEMERAL
+                        && name.length() - prefix.length() >= CreateHandler.NUMBER_DIGITS_MIN
+                        && test.test(prefix, child.getValue())) {
                     return true;
                 }
             }
@@ -120,16 +137,30 @@ final class ContenderCheck {
         return false;
     }
 
-    private static boolean overlooks(Recipe recipe, boolean isReader, String name, Znode earlier) {
-        if (earlier.kind() != NodeKind.EPHEMERAL) {
+    private static boolean overlooks(Recipe recipe, String ownPrefix, String prefix, Znode earlier) {
+        if (recipe.recognizes(prefix)) {
             return false;
         }
-        String prefix = prefix(name);
-        if (recipe.recognizes(prefix) || (isReader && (isReader(prefix) || isGroveReader(prefix, earlier.data())))) {
-            return false;
-        }
-        return name.length() - prefix.length() >= CreateHandler.NUMBER_DIGITS_MIN
-                && (GROVE_PREFIXES.contains(prefix) || Recipe.of(prefix) != null);
+        boolean areReaders = isReader(ownPrefix) && (isReader(prefix) || isGroveReader(prefix, earlier.data()));
+        return !areReaders && isContender(prefix);
+    }
+
+    private static boolean isContender(String prefix) {
+        return GROVE_PREFIXES.contains(prefix) || Recipe.of(prefix) != null;
+    }
+
+    private static boolean isLease(String prefix) {
+        return consistsOf(prefix, CURATOR_START, "lease-");
+    }
+
+    private static boolean consistsOf(String prefix, String start, String end) {
+        return prefix.length() == start.length() + end.length()
+                && prefix.endsWith(end)
+                && IntStream.range(0, start.length()).allMatch(i -> fits(prefix.charAt(i), start.charAt(i)));
+    }
+
+    private static boolean fits(char actual, char expected) {
+        return expected == 'x' ? HEX_DIGITS.indexOf(actual) >= 0 : actual == expected;
     }
 
     private static boolean isReader(String prefix) {

@@ -14,6 +14,7 @@ import io.grove.tree.SessionId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** In the names, K stands for the random start of kazoo's names, C for Curator's, and Z for go-zookeeper's. */
 class ContenderCheckTest {
@@ -67,6 +68,22 @@ class ContenderCheckTest {
         assertThat(run.resultOf(contender(later, ""))).isInstanceOf(Result.Created.class);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"lock-", "K__lock__", "Clock-"})
+    void curatorsSemaphoreAndALockTakeTurns(String other) {
+        String lease = "leases/Clease-";
+        queue(FeatureLevel.ONE_HOLDER, MachineRun.created("/l/leases"));
+        Result.Created lock = (Result.Created) run.resultOf(contender(other, ""));
+
+        assertRejected(run.resultOf(contender(lease, "")), ErrorCode.BAD_ARGUMENTS, path(lease));
+
+        run.apply(MachineRun.deleted(lock.path()));
+        assertThat(run.resultOf(contender(lease, ""))).isInstanceOf(Result.Created.class);
+        assertThat(run.resultOf(contender(lease, ""))).as("a second permit").isInstanceOf(Result.Created.class);
+        assertThat(run.resultOf(contender("job-", ""))).as("no contender").isInstanceOf(Result.Created.class);
+        assertRejected(run.resultOf(contender(other, "")), ErrorCode.BAD_ARGUMENTS, path(other));
+    }
+
     @Test
     void aLongQueueHidesNoContenderOfAnotherLibrary() {
         queue(FeatureLevel.ONE_HOLDER, contender("K__lock__", ""));
@@ -115,7 +132,7 @@ class ContenderCheckTest {
     private static String path(String name) {
         return "/l/"
                 + name.replaceFirst("^K", "9f0c2b7e5d4a4c1b8e3f6a7d2c5b1e90")
-                        .replaceFirst("^C", "_c_9f0c2b7e-5d4a-4c1b-8e3f-6a7d2c5b1e90-")
+                        .replaceFirst("\\bC", "_c_9f0c2b7e-5d4a-4c1b-8e3f-6a7d2c5b1e90-")
                         .replaceFirst("^Z", "_c_9f0c2b7e5d4a4c1b8e3f6a7d2c5b1e90-");
     }
 }
