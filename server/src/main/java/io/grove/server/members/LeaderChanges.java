@@ -234,7 +234,8 @@ final class LeaderChanges {
             return Optional.of(promote(listener.get().id(), order));
         }
         Member old = find(before, replace.id());
-        if (voter.isPresent() && before.hasVoter(old.id())) {
+        if (voter.isPresent()) {
+            requireInterrupted(old, voter.get(), before);
             return remove(old.id(), order);
         }
         boolean leavesFirst = before.hasVoter(old.id()) && hasOddVoters(before) && isDead(old);
@@ -242,6 +243,11 @@ final class LeaderChanges {
         Membership now = steps.settled();
         if (!now.hasVoter(old.id())) {
             return Optional.of(steps.commit(now, without(now, old.id())));
+        }
+        // After the promotion, the number of voters would be odd, and the next leader would not continue.
+        if (old.id().equals(self) && !hasOddVoters(now)) {
+            lead(Optional.empty());
+            return Optional.empty();
         }
         // Ratis is safe only if one voter changes at a time. Remove the dead voter first: otherwise the new voter would
         // raise the majority of an odd-sized ensemble, and its failure could stop the ensemble.
@@ -252,6 +258,19 @@ final class LeaderChanges {
         }
         promote(added.id(), order);
         return remove(old.id(), order);
+    }
+
+    /**
+     * Rejects a replacement by a voter, unless an earlier attempt has evidently stopped before the removal: that leaves
+     * an odd-sized ensemble with one voter too many. Otherwise, a mistyped address would cost the ensemble a member.
+     */
+    private static void requireInterrupted(Member old, Member voter, Membership list) throws ChangeRejectedException {
+        if (!list.hasVoter(old.id()) || hasOddVoters(list)) {
+            throw new ChangeRejectedException(
+                    RejectionReason.MEMBER_EXISTS,
+                    "member " + voter.id() + " at " + voter.peerAddress() + " is already a voter: check the address,"
+                            + " or finish an interrupted replacement with: grove members remove " + old.id());
+        }
     }
 
     private static boolean hasOddVoters(Membership list) {

@@ -92,9 +92,19 @@ record Change(
                 List.of(old),
                 new Majorities(List.of(before, both, after), List.of()),
                 before.contains(old) ? 6 : 4,
-                replacement(ensemble, old, added),
+                cluster -> needsRemoval(ensemble.list(), old, added)
+                        ? cluster.removeMember(
+                                RemoveMemberRequest.newBuilder().setId(old.id()).build())
+                        : replacement(ensemble, old, added).apply(cluster),
                 list -> !list.contains(old.memberId())
                         && (before.contains(old) ? list.hasVoter(added.memberId()) : list.contains(added.memberId())));
+    }
+
+    /** Whether an interrupted replacement in an even-sized ensemble has to be finished with {@code members remove}. */
+    private static boolean needsRemoval(Membership list, Machine old, Machine added) {
+        return list.hasVoter(old.memberId())
+                && list.hasVoter(added.memberId())
+                && list.voters().size() % 2 == 1;
     }
 
     /**

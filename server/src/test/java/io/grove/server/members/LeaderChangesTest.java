@@ -199,32 +199,33 @@ class LeaderChangesTest {
         assertThat(logged).isEmpty();
     }
 
-    /** No interrupted replacement leaves an initial member in the new one's place, or a voter in a listener's. */
     @ParameterizedTest
-    @CsvSource({"ABX/, B:2", "ABN/X, N:2"})
+    @CsvSource({"ABX/, B:2", "ANX/, N:2", "ABCX/, B:2", "ABCN/X, N:2"})
     void mistakenAddressOfAnotherVoterRemovesNobody(String list, String address) {
         MemberChange mistake =
                 new MemberChange.Replace(new MemberId("X"), new MemberChange.Applicant("", "", address, ""));
 
         assertThatThrownBy(() -> changes(new FakeEnsemble(list, "", "")).make(new ChangeOrder(mistake, false, 0)))
-                .hasMessageContaining("ids and addresses must be unique");
+                .isInstanceOfSatisfying(
+                        ChangeRejectedException.class,
+                        e -> assertThat(e.rejection().reason()).isEqualTo(RejectionReason.MEMBER_EXISTS));
 
         assertThat(logged).isEmpty();
     }
 
     @Test
     void aVoterThatHasStalledForAMomentDoesNotPreventAChange() throws Exception {
-        FakeEnsemble ensemble = new FakeEnsemble("ANX/", "N", "");
+        FakeEnsemble ensemble = new FakeEnsemble("ABNX/", "BN", "");
         time.schedule(() -> ensemble.silent = "", 2 * SILENCE_MS_MAX);
 
         replace(ensemble);
 
-        assertThat(logged).containsExactly("AN/");
+        assertThat(logged).containsExactly("ABN/");
     }
 
     @Test
     void voterThatNeverRespondedToANewLeaderDoesNotCountTowardTheQuorum() {
-        FakeEnsemble ensemble = new FakeEnsemble("ANX/", "N", "N");
+        FakeEnsemble ensemble = new FakeEnsemble("ABNX/", "BN", "BN");
         ensemble.silenceMs = SILENCE_MS_MAX / 2;
 
         assertThatThrownBy(() -> replace(ensemble)).hasMessageContaining("1 answers, which is not a majority");
@@ -234,9 +235,9 @@ class LeaderChangesTest {
 
     /** The member that received a change forwards it to the next leader only after a NO_LEADER rejection. */
     @ParameterizedTest(name = "{0}: for {1}")
-    @CsvSource({"ANX/, a majority", "AX/N, a newcomer", "AN/, an heir"})
+    @CsvSource({"ANXY/, a majority", "AX/N, a newcomer", "AN/, an heir"})
     void aLeaderThatIsDeposedWhileItWaitsDoesNotBlameTheOthers(String list, String awaited) {
-        FakeEnsemble ensemble = new FakeEnsemble(list, "NX", "");
+        FakeEnsemble ensemble = new FakeEnsemble(list, "NXY", "");
         time.schedule(() -> isLeading = false, SILENCE_MS_MAX);
         MemberChange change = awaited.equals("an heir") ? new MemberChange.Lead(Optional.empty()) : REPLACEMENT;
 
