@@ -93,6 +93,20 @@ public final class Credentials {
                         root -> done));
     }
 
+    /**
+     * Verifies the credential of a caller who creates the ensemble. There is no leader to catch up with, and no policy,
+     * so a user's secret proves nothing.
+     */
+    public CompletableFuture<Proof> examineCreator(PasswordGuard.Origin origin, String scheme, byte[] credential) {
+        if (isPassword(scheme, credential)) {
+            return afterRateLimit(passwords.authenticate(origin, scheme, credential));
+        }
+        ShownSecret secret = scheme.equals(Identity.DIGEST) ? ShownSecret.in(credential) : null;
+        return secret != null && secret.member() == null
+                ? CompletableFuture.completedFuture(Proof.NONE)
+                : examineWithoutRateLimit(origin.caller(), scheme, credential);
+    }
+
     /** Applies the password rate limit to an attempt that an endpoint has verified itself. */
     public CompletableFuture<Proof> rateLimited(
             PasswordGuard.Origin origin, String user, String what, Caller claimed, boolean isRight) {

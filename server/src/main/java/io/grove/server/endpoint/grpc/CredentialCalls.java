@@ -46,6 +46,9 @@ final class CredentialCalls implements ServerInterceptor {
     /** The key of a connection's state in the {@link PasswordGuard}, which throttles password guessing. */
     static final Attributes.Key<PasswordGuard.Connection> CONNECTION = Attributes.Key.create("password");
 
+    private static final String INIT =
+            ClusterServiceGrpc.getInitEnsembleMethod().getFullMethodName();
+
     /**
      * The calls that need no authentication, even where it is required; a session stream checks each of its requests.
      * InitEnsemble checks its caller itself, because it comes before the first policy.
@@ -56,7 +59,7 @@ final class CredentialCalls implements ServerInterceptor {
             SessionServiceGrpc.getHeartbeatMethod().getFullMethodName(),
             SessionServiceGrpc.getCloseSessionMethod().getFullMethodName(),
             SessionServiceGrpc.getWhoAmIMethod().getFullMethodName(),
-            ClusterServiceGrpc.getInitEnsembleMethod().getFullMethodName(),
+            INIT,
             ClusterServiceGrpc.getGetStatusMethod().getFullMethodName());
 
     /**
@@ -88,7 +91,7 @@ final class CredentialCalls implements ServerInterceptor {
     public <T, R> ServerCall.Listener<T> interceptCall(
             ServerCall<T, R> call, Metadata headers, ServerCallHandler<T, R> next) {
         Caller known = Callers.ofConnection(call.getAttributes());
-        CompletableFuture<Proof> proof = examine(known, call.getAttributes(), headers.get(Callers.AUTHORIZATION));
+        CompletableFuture<Proof> proof = examine(known, call, headers.get(Callers.AUTHORIZATION));
         if (proof.isDone()) {
             return start(call, headers, next, known, proof.join());
         }
@@ -105,18 +108,20 @@ final class CredentialCalls implements ServerInterceptor {
         return held;
     }
 
-    private CompletableFuture<Proof> examine(Caller known, Attributes connection, @Nullable String header) {
+    private CompletableFuture<Proof> examine(Caller known, ServerCall<?, ?> call, @Nullable String header) {
         Credentials credentials = services.core().credentials();
         Request.Authenticate presented = Callers.credential(header);
         if (presented == null) {
             return CompletableFuture.completedFuture(header == null ? Proof.NONE : Proof.rejected(Callers.MALFORMED));
         }
-        return isThrottled
-                ? credentials.examine(
-                        new PasswordGuard.Origin(known, SessionId.NONE, connection.get(CONNECTION)),
-                        presented.scheme(),
-                        presented.credential())
-                : credentials.examineWithoutRateLimit(known, presented.scheme(), presented.credential());
+        if (!isThrottled) {
+            return credentials.examineWithoutRateLimit(known, presented.scheme(), presented.credential());
+        }
+        PasswordGuard.Origin origin = new PasswordGuard.Origin(
+                known, SessionId.NONE, call.getAttributes().get(CONNECTION));
+        return call.getMethodDescriptor().getFullMethodName().equals(INIT)
+                ? credentials.examineCreator(origin, presented.scheme(), presented.credential())
+                : credentials.examine(origin, presented.scheme(), presented.credential());
     }
 
     private <T, R> ServerCall.Listener<T> start(

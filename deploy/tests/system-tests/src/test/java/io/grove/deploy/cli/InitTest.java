@@ -74,10 +74,15 @@ class InitTest {
                 1,
                 NO_BOOTSTRAP,
                 "--bootstrap.closed.path=/",
+                "--authentication.required=true",
                 "--super.digest=admin:x1nq8J5GOJVPY6zgzhtTtA9izLc=")) {
             ensemble.startMember("m1");
 
             assertThat(at(ensemble, "m1").run("init").err()).contains("NO_AUTH", "operator.auth");
+            for (String wrong : List.of("digest:admin:wrong", "digest:ann:grove-secret-unknown")) {
+                assertThat(at(ensemble, "m1").run("init", "--auth=" + wrong).err())
+                        .contains("NO_AUTH");
+            }
             awaitInitAdvice(ensemble, "m1");
 
             at(ensemble, "m1").ok("init", "--auth-file=" + ensemble.operatorFile("m1"));
