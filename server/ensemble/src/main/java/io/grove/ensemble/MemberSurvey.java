@@ -113,10 +113,10 @@ final class MemberSurvey implements AutoCloseable {
             MemberStatus status = statuses.get(id);
             if (status == null) {
                 missing.put(id, NO_RESPONSE);
-            } else if (status.raft().leader().isEmpty()) {
-                missing.put(id, "has no leader yet");
             } else if (!status.notReady().isEmpty()) {
                 missing.put(id, status.notReady());
+            } else if (status.raft().leader().isEmpty()) {
+                missing.put(id, "has no leader yet");
             } else if (!agree) {
                 missing.put(id, "follows " + status.raft().leader() + ", others do not");
             }

@@ -35,6 +35,12 @@ class MemberSurveyTest {
     }
 
     @Test
+    void aMemberWithoutALeaderSaysWhatItWaitsFor() {
+        assertThat(MemberSurvey.missing(List.of("m1"), Map.of("m1", status("m1", "", "waits to be readmitted"))))
+                .isEqualTo(Map.of("m1", "waits to be readmitted"));
+    }
+
+    @Test
     void membersThatFollowDifferentLeadersAreNotReady() {
         assertThat(MemberSurvey.missing(IDS, Map.of("m1", status("m1", "m1", ""), "m2", status("m2", "m2", ""))))
                 .containsOnlyKeys("m1", "m2");
