@@ -64,7 +64,7 @@ public final class MoveFenceCommand extends BaseCommand {
         String text;
         if (isUndo) {
             fence.remove();
-            text = "ZooKeeper can start from " + directory + ".";
+            text = "There is no fence in " + directory + ".";
         } else {
             fence.place();
             text = Fence.receipt(directory.number()) + " ZooKeeper cannot start from " + directory + ".";
