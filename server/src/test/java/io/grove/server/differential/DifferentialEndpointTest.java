@@ -45,7 +45,7 @@ final class DifferentialEndpointTest {
     void endpointRespondsAsZooKeeperDoes(Path file) throws IOException, ServerStartException {
         boolean isWatching = file.startsWith("src");
         Path own = OWN.resolve(file.getFileName());
-        boolean isOwn = !isWatching && Files.exists(own);
+        boolean isOwn = Files.exists(own);
         String expected = Files.readString(isOwn ? own : file);
         try (EmbeddedZooKeeper server = EmbeddedZooKeeper.start(directory.resolve("zookeeper"));
                 TestEnsemble ensemble = TestEnsemble.start(
