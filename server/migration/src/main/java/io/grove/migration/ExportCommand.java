@@ -95,8 +95,10 @@ public final class ExportCommand extends SnapshotFileCommand {
         if (ensemble.doubt().isEmpty()) {
             output().remark("The export has all acknowledged writes, from the newest data of "
                     + String.join(", ", ensemble.voters()) + ".");
+            if (zookeeper != null) {
+                output().remark("Move the members' data directories aside, so that they cannot serve again.");
+            }
         }
-        output().remark("Move the members' data directories aside, so that they cannot serve again.");
         return 0;
     }
 
