@@ -17,7 +17,6 @@ import java.util.function.LongSupplier;
 
 /** Converts {@link GroveConfig} into the settings objects of components that do not depend on that class. */
 final class CoreSettings {
-    /** The allowed numbers of initial members. */
     private CoreSettings() {}
 
     static RatisSettings ratis(GroveConfig config, PeerTls tls, LongSupplier clock) {

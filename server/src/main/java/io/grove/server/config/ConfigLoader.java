@@ -14,7 +14,6 @@ import java.util.Set;
  * together.
  */
 public final class ConfigLoader {
-
     private ConfigLoader() {}
 
     /**

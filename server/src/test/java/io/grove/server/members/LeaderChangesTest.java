@@ -50,6 +50,7 @@ class LeaderChangesTest {
     private final SimTime time = new SimTime();
     private final List<String> logged = new ArrayList<>();
     private boolean isLeading = true;
+    private MemberId leader = LEADER;
 
     @ParameterizedTest(name = "{0}, {1} silent, {2} unreachable: {3}")
     @CsvSource({
@@ -213,6 +214,18 @@ class LeaderChangesTest {
         assertThat(logged).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"AB/, AB/N", "ABC/, ABC/N ABCN/"})
+    void aLeaderHandsOverItsOwnReplacementWhileTheNumberOfVotersIsEven(String list, String expected) throws Exception {
+        FakeEnsemble ensemble = new FakeEnsemble(list, "", "");
+        ensemble.transfer.complete(null);
+        MemberChange own = new MemberChange.Replace(LEADER, new MemberChange.Applicant("", "", "N:2", ""));
+
+        assertThat(changes(ensemble).make(new ChangeOrder(own, false, 0))).isEmpty();
+
+        assertThat(String.join(" ", logged)).isEqualTo(expected);
+    }
+
     @Test
     void aVoterThatHasStalledForAMomentDoesNotPreventAChange() throws Exception {
         FakeEnsemble ensemble = new FakeEnsemble("ABNX/", "BN", "");
@@ -363,7 +376,7 @@ class LeaderChangesTest {
     }
 
     private LeaderChanges changes(FakeEnsemble ensemble) {
-        SilentLog log = new SilentLog(() -> new Leadership(1, Optional.of(LEADER), isLeading));
+        SilentLog log = new SilentLog(() -> new Leadership(1, Optional.of(leader), isLeading));
         LeaderSteps steps = new LeaderSteps(LEADER, log, ensemble, time, new AutoAdvancingScheduler(), SILENCE_MS_MAX);
         return new LeaderChanges(LEADER, ensemble, ensemble, steps);
     }
@@ -504,6 +517,7 @@ class LeaderChangesTest {
 
         @Override
         public CompletableFuture<Void> transferLeadership(MemberId heir, long timeoutMs) {
+            var _ = transfer.thenRun(() -> leader = heir);
             return transfer;
         }
 
