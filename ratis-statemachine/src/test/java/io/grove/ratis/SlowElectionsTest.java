@@ -206,7 +206,10 @@ class SlowElectionsTest {
         assertStoresTheTermOfItsEntries(stalled);
     }
 
-    /** A second election thread could finish first, and the first would then overwrite its term. */
+    /**
+     * A second election thread could finish first, and the first would then overwrite its term. The other follower's
+     * pre-votes must not end the candidacy either, because every candidate's vote is unwritten for a moment.
+     */
     @Test
     void aCandidateOnAFrozenVolumeStartsNoSecondWrite() throws Exception {
         start(3);
@@ -221,7 +224,8 @@ class SlowElectionsTest {
         await().atMost(TestGroup.LIMIT).until(() -> files.get(frozen).writes() > 0);
         await().atMost(TestGroup.LIMIT)
                 .during(Duration.ofMillis(4 * ELECTION_MAX_MS))
-                .until(() -> files.get(frozen).writes() == 1);
+                .until(() -> files.get(frozen).writes() == 1
+                        && frozen.division().getInfo().isCandidate());
         files.get(frozen).close();
         assertStoresTheTermOfItsEntries(frozen);
     }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -20,9 +21,9 @@ import org.jspecify.annotations.Nullable;
  * Gives access to a Ratis server's private election state: its role, its election timer, its vote, and the member list
  * in memory. This class decides nothing. Methods that change the state need the division's lock.
  *
- * <p>It calls non-public methods of {@code RaftServerImpl}, {@code RoleInfo} and {@code ServerState}, reads two of
- * their fields, and builds a member list with the internal class {@code ServerImplUtils}. The corrections of RB-08 to
- * RB-10, RB-20, RB-27 to RB-32 and RB-45 need this access.
+ * <p>It calls non-public methods of {@code RaftServerImpl}, {@code RoleInfo} and {@code ServerState}, reads four
+ * fields, and builds a member list with the internal class {@code ServerImplUtils}. The corrections of RB-08 to RB-10,
+ * RB-20, RB-27 to RB-32 and RB-45 need this access.
  */
 public final class ElectionState {
     private static final String SERVER = "impl.RaftServerImpl";
@@ -47,6 +48,8 @@ public final class ElectionState {
     private static final RatisMethod ADD_LIST = new RatisMethod(STATE, "void", "setRaftConf", "RaftConfiguration");
     private static final RatisField LIFE_CYCLE = new RatisField(SERVER, "LifeCycle", "lifeCycle");
     private static final RatisField LISTS = new RatisField(STATE, "ConfigurationManager", "configurationManager");
+    private static final RatisField ELECTION = new RatisField(ROLE, "AtomicReference", "leaderElection");
+    private static final RatisField EXIT = new RatisField("impl.LeaderElection", "CompletableFuture", "stopped");
 
     private final RaftServer.Division division;
     private final Object role;
@@ -114,6 +117,12 @@ public final class ElectionState {
     /** The member for which this member voted in the current term; null if none. */
     public @Nullable RaftPeerId votedFor() {
         return (RaftPeerId) GET_VOTE.call(state);
+    }
+
+    /** Whether a candidacy's thread is still running. The answer is exact only under the division's lock. */
+    public boolean hasElectionThread() {
+        Object election = ((AtomicReference<?>) read(ELECTION, role)).get();
+        return election != null && !((CompletableFuture<?>) read(EXIT, election)).isDone();
     }
 
     /**

@@ -164,18 +164,23 @@ final class TermGuard {
     /** Whether this member is waiting for its disk to store a term or vote. */
     boolean isStoring(RaftServer.Division division) throws IOException {
         return syncs.get() > 0
-                || (isUnwrittenCandidate(division) && hasTemporaryFile(division))
+                || isUnwrittenCandidate(division)
                 || (!isWritten(division) && (changes.get() > 0 || !electionThreads.isDone()));
     }
 
     /**
-     * Ends a candidacy whose vote is neither written nor being synced. Ratis's election thread exits if that write
-     * fails, and the member would stay a candidate forever (RB-20). On a frozen volume the thread is still running, and
-     * is awaited.
+     * Ends a candidacy whose vote could not be written. Ratis's election thread exits then, and the member would stay a
+     * candidate forever (RB-20). While that thread runs, the vote is only not written yet.
      */
     void endFailedCandidacy(RaftServer.Division division) throws IOException {
-        if (isUnwrittenCandidate(division) && !hasTemporaryFile(division)) {
-            var _ = endCandidacy(division);
+        // A write in progress may hold the division's lock, and a pre-vote must not wait for it.
+        if (!isUnwrittenCandidate(division) || hasTemporaryFile(division)) {
+            return;
+        }
+        synchronized (division) {
+            if (isUnwrittenCandidate(division) && !new ElectionState(division).hasElectionThread()) {
+                var _ = endCandidacy(division);
+            }
         }
     }
 
