@@ -1,7 +1,6 @@
 package io.grove.machine;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
-import static java.util.Objects.requireNonNull;
 
 import io.grove.command.ErrorCode;
 import io.grove.command.Feature;
@@ -97,7 +96,7 @@ final class ContenderCheck {
         String prefix = prefix(path.name());
         if (isLease(prefix) && path.parent().name().equals(LEASES)) {
             ZnodePath lock = path.parent().parent();
-            boolean isTaken = hasEphemeral(requireNonNull(draft.find(lock)), (other, _) -> isContender(other));
+            boolean isTaken = hasEphemeral(draft.existing(lock), (other, _) -> isContender(other));
             return isTaken ? overlooking("Curator's semaphore", lock) : null;
         }
         Znode leases = parent.child(LEASES);
