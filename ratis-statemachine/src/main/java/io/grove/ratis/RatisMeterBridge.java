@@ -107,7 +107,9 @@ final class RatisMeterBridge implements RatisMetricRegistry {
 
     @Override
     public LongCounter counter(String name) {
-        Count count = new Count();
+        // Ratis has no other public callback before it writes an entry to the log file.
+        boolean countsEntries = key(name).equals("log_worker.appendEntryCount");
+        Count count = new Count(member != null && countsEntries ? member.beforeEntry() : () -> {});
         ExportedMetric chosen = COUNTERS.get(key(name));
         if (chosen != null && member != null) {
             meters.put(
@@ -163,9 +165,15 @@ final class RatisMeterBridge implements RatisMetricRegistry {
 
     private static final class Count implements LongCounter {
         private final LongAdder adder = new LongAdder();
+        private final Runnable onIncrement;
+
+        Count(Runnable onIncrement) {
+            this.onIncrement = onIncrement;
+        }
 
         @Override
         public void inc(long n) {
+            onIncrement.run();
             adder.add(n);
         }
 

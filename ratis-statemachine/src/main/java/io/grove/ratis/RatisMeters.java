@@ -26,8 +26,8 @@ public final class RatisMeters extends MetricRegistries {
     /** Called by Ratis. */
     public RatisMeters() {}
 
-    /** A member in this process: its meter registry, and a callback that runs after each log sync. */
-    record Member(MeterRegistry meters, Runnable synced) {}
+    /** A member in this process: its meter registry, and callbacks for the thread that writes its log. */
+    record Member(MeterRegistry meters, Runnable beforeEntry, Runnable synced) {}
 
     /** Must be called before the member's Ratis server is built. */
     static void bind(String memberInGroup, Member member) {

@@ -2,7 +2,6 @@ package io.grove.ratis;
 
 import static org.apache.ratis.util.TimeDuration.ONE_MILLISECOND;
 
-import io.grove.ratis.directory.BadRecord;
 import io.grove.ratis.directory.RatisSettings;
 import io.grove.ratis.inside.ElectionTimer;
 import io.grove.ratis.transport.Abstention;
@@ -28,6 +27,9 @@ import org.apache.ratis.util.Timestamp;
 final class RatisProperties {
     /** Space for the envelope that Ratis adds to a batch. */
     private static final int ENTRY_OVERHEAD_BYTES = 64 << 10;
+
+    /** More entries than a leader has in flight to one follower, however small they are. */
+    private static final int QUEUED_ENTRIES_MAX = 16_384;
 
     private static final TimeDuration NEVER = TimeDuration.valueOf(3_650, TimeUnit.DAYS);
 
@@ -119,9 +121,12 @@ final class RatisProperties {
         RaftServerConfigKeys.Log.setUnsafeFlushEnabled(properties, false);
         RaftServerConfigKeys.Log.setAsyncFlushEnabled(properties, false);
         // Fails on a corrupt log, because Ratis's other corruption policy drops intact committed entries after a
-        // flipped bit. LogCheck truncates what a crash may leave, and has to know how many entries can be unsynced.
+        // flipped bit. LogCheck truncates what a crash may leave.
         RaftServerConfigKeys.Log.setCorruptionPolicy(properties, RaftServerConfigKeys.Log.CorruptionPolicy.EXCEPTION);
-        RaftServerConfigKeys.Log.setForceSyncNum(properties, BadRecord.FORCED_EVERY_ENTRIES);
+        // A sync stores all entries that wait, so that a slow disk keeps up. The leader limits their bytes.
+        RaftServerConfigKeys.Log.setForceSyncNum(properties, Integer.MAX_VALUE);
+        // A full queue would block a thread that holds the server lock, and so delay heartbeats.
+        RaftServerConfigKeys.Log.setQueueElementLimit(properties, QUEUED_ENTRIES_MAX);
         // Log metadata would fsync one more entry for each commit; the transport notifies the followers instead.
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
         // By default a member that is down keeps the others from purging their logs, until the disks are full.

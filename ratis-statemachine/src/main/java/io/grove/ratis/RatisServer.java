@@ -1,6 +1,7 @@
 package io.grove.ratis;
 
 import io.grove.file.PrivateFiles;
+import io.grove.ratis.directory.LongSyncMark;
 import io.grove.ratis.directory.RaftPeers;
 import io.grove.ratis.directory.RatisSettings;
 import io.grove.ratis.directory.StorageGuard;
@@ -67,7 +68,13 @@ final class RatisServer implements AutoCloseable {
         named = RaftPeers.of(new Membership(-1, false, settings.others(), List.of()));
         // Ratis creates its files with default permissions, so this directory's permissions must protect them.
         PrivateFiles.ensureDirectory(guard.raftDirectory());
-        RatisMeters.bind(memberInGroup, new RatisMeters.Member(meters, transport.syncedLog()::synced));
+        LongSyncMark mark = new LongSyncMark(
+                guard.groupDirectory().resolve("current"),
+                () -> division().getRaftLog().getFlushIndex());
+        RatisMeters.bind(memberInGroup, new RatisMeters.Member(meters, mark::beforeEntry, () -> {
+            transport.syncedLog().synced();
+            mark.afterSync();
+        }));
         RaftProperties properties = RatisProperties.of(settings, guard.raftDirectory(), rpc);
         try {
             server = RaftServer.newBuilder()

@@ -8,16 +8,13 @@ import java.util.stream.IntStream;
  * Decides whether the first record with a wrong checksum in the open log file was torn by a crash or damaged later. A
  * torn record was never fsynced, so no acknowledged entry is lost with it. It is recognizable: one of its sectors was
  * never written and is zero, or the written bytes end within the record. Intact records may follow it, since a disk
- * writes its sectors in any order, but no more than Ratis writes between two fsyncs.
+ * writes its sectors in any order, but no more than a short sync stores, unless a {@link LongSyncMark} covers it.
  *
  * <p>A damaged record may look torn by chance, with zeros in its data or a length that has become too large. So a
  * record that would be intact with another length, or with one byte changed, is treated as damaged, unless the bytes to
  * change are unwritten ones: a torn write may also lose only one byte.
  */
-public final class BadRecord {
-    /** Ratis fsyncs the log after at most this many entries; {@code RatisProperties} configures it. */
-    public static final int FORCED_EVERY_ENTRIES = 32;
-
+final class BadRecord {
     /** The unit that a disk writes atomically. */
     private static final int SECTOR_BYTES = 512;
 
@@ -77,7 +74,7 @@ public final class BadRecord {
         this.bytes = Arrays.copyOf(content, padded);
         int found = 0;
         int first = zeros;
-        for (int at = 1; at < zeros && found < FORCED_EVERY_ENTRIES; at++) {
+        for (int at = 1; at < zeros && found < LongSyncMark.SHORT_SYNC_ENTRIES_MAX; at++) {
             int length = LogRecords.intactLengthAt(bytes, at, lastIndex);
             if (length > 0) {
                 first = Math.min(first, at);
@@ -90,8 +87,8 @@ public final class BadRecord {
     }
 
     /** Whether a crash tore the record, so that it and everything after it may be truncated. */
-    boolean isTorn() throws IOException {
-        return intactRecordsAfter < FORCED_EVERY_ENTRIES
+    boolean isTorn(boolean mayBeInLongSync) throws IOException {
+        return (mayBeInLongSync || intactRecordsAfter < LongSyncMark.SHORT_SYNC_ENTRIES_MAX)
                 && (lacksItsEnd() || (hasUnwrittenSector() && !isIntactWithAnotherByte()))
                 && !isIntactWithAnotherLength();
     }

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -89,6 +90,7 @@ public final class LogCheck {
             }
         }
         requireCommitted(end);
+        LongSyncMark.remove(logDirectory);
         return Math.max(end, snapshotIndex);
     }
 
@@ -148,7 +150,8 @@ public final class LogCheck {
             if (isComplete && zeros <= intact.end()) {
                 return new Checked(intact, Rest.NOTHING);
             }
-            return new Checked(intact, file.isOpen() && isTorn(content, intact, zeros) ? Rest.TORN : Rest.DAMAGED);
+            boolean isTorn = file.isOpen() && isTorn(file, content, intact, zeros);
+            return new Checked(intact, isTorn ? Rest.TORN : Rest.DAMAGED);
         }
     }
 
@@ -160,15 +163,16 @@ public final class LogCheck {
         }
     }
 
-    private static boolean isTorn(RandomAccessFile content, IntactPart intact, long zeros) throws IOException {
+    private static boolean isTorn(LogFile file, RandomAccessFile content, IntactPart intact, long zeros)
+            throws IOException {
         long bytes = zeros - intact.end();
-        return bytes <= ANALYSED_BYTES_MAX
-                && new BadRecord(
-                                intact.end(),
-                                read(content, intact.end(), (int) bytes),
-                                content.length() - zeros,
-                                intact.lastIndex())
-                        .isTorn();
+        if (bytes > ANALYSED_BYTES_MAX) {
+            return false;
+        }
+        BadRecord record = new BadRecord(
+                intact.end(), read(content, intact.end(), (int) bytes), content.length() - zeros, intact.lastIndex());
+        return record.isTorn(
+                LongSyncMark.covers(Objects.requireNonNull(file.path().getParent()), intact.lastIndex() + 1));
     }
 
     private static boolean hasHeader(RandomAccessFile content) throws IOException {

@@ -112,11 +112,45 @@ class LogCheckTest {
 
     @Test
     void unwrittenSectorBeforeRecordsOfLaterFsyncsIsRejected() throws Exception {
-        LogFileText longer = new LogFileText(0).entries(1 + BadRecord.FORCED_EVERY_ENTRIES, DATA_BYTES);
+        LogFileText longer = new LogFileText(0).entries(1 + LongSyncMark.SHORT_SYNC_ENTRIES_MAX, DATA_BYTES);
         byte[] damaged = longer.withZeros(ZEROS);
         Arrays.fill(damaged, SECTOR, 2 * SECTOR, (byte) 0);
 
         assertThat(rejection(damaged)).isEqualTo(Reason.LOG_DAMAGED);
+    }
+
+    @Test
+    void unwrittenSectorInALongSyncIsTruncated() throws Exception {
+        LogFileText longer = new LogFileText(0).entries(500, DATA_BYTES);
+        Path mark = Files.createFile(directory.resolve("grove.synced_99"));
+
+        assertThat(repaired(withUnwrittenSector(longer, 100))).hasSize(longer.start(100));
+        assertThat(mark).doesNotExist();
+    }
+
+    @Test
+    void unwrittenSectorBeforeALongSyncIsRejected() throws Exception {
+        LogFileText longer = new LogFileText(0).entries(500, DATA_BYTES);
+        Files.createFile(directory.resolve("grove.synced_99"));
+
+        assertThat(rejection(withUnwrittenSector(longer, 99))).isEqualTo(Reason.LOG_DAMAGED);
+    }
+
+    @Test
+    void changedByteInALongSyncIsRejected() throws Exception {
+        LogFileText longer = new LogFileText(0).entries(500, DATA_BYTES);
+        Files.createFile(directory.resolve("grove.synced_99"));
+        byte[] damaged = longer.withZeros(ZEROS);
+        damaged[longer.start(200) + 100] ^= 1;
+
+        assertThat(rejection(damaged)).isEqualTo(Reason.LOG_DAMAGED);
+    }
+
+    private static byte[] withUnwrittenSector(LogFileText file, int entry) {
+        byte[] content = file.withZeros(ZEROS);
+        int sector = SECTOR * (file.start(entry) / SECTOR + 1);
+        Arrays.fill(content, sector, sector + SECTOR, (byte) 0);
+        return content;
     }
 
     @ParameterizedTest
