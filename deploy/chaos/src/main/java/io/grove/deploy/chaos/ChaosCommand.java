@@ -76,9 +76,9 @@ public final class ChaosCommand implements Callable<Integer> {
             names = "--faults",
             paramLabel = "LIST",
             split = ",",
-            description = "Of restart, kill, power, crash, pause, partition, loss, connections, mtu, bandwidth, link,"
-                    + " clock, disk, stall, leader-stall, catch-up, flap, session, members, slow-disk. Default: all"
-                    + " but slow-disk")
+            description = "Of restart, kill, power, crash, pause, transfer, partition, loss, connections, mtu,"
+                    + " bandwidth, link, clock, disk, stall, leader-stall, catch-up, flap, session, members, slow-disk."
+                    + " Default: all but slow-disk")
     private List<String> faults = List.of();
 
     @Option(

@@ -37,6 +37,7 @@ final class Nemesis {
     private final PartialFaults partial;
     private final SlowCatchUp catchUp;
     private final SlowDisks slowDisks;
+    private final Transfers transfers;
 
     Nemesis(Members members, Equipment equipment, Random random) {
         this.reshuffle = new Reshuffle(members, equipment, random);
@@ -45,6 +46,7 @@ final class Nemesis {
         this.partial = new PartialFaults(members, equipment, random);
         this.catchUp = new SlowCatchUp(members, equipment, random);
         this.slowDisks = new SlowDisks(members, equipment, random);
+        this.transfers = new Transfers(members, random);
         this.members = members;
         this.equipment = equipment;
         this.random = random;
@@ -93,6 +95,7 @@ final class Nemesis {
             case POWER -> power();
             case CRASH -> crashes.crashWhileStarting();
             case PAUSE -> pause();
+            case TRANSFER -> transfers.begin();
             case PARTITION -> partition();
             case LOSS -> loss();
             case CONNECTIONS -> partial.dropConnections();
@@ -282,7 +285,6 @@ final class Nemesis {
 
     private Harm restart() throws EnsembleException, InterruptedException, TimeoutException {
         List<String> ids = shuffled();
-        slowDisks.spreadToAll();
         Duration syncs = syncTime().multipliedBy(RESTART_SYNCS_MAX);
         for (String id : ids) {
             members.restart(id, syncs);

@@ -42,20 +42,9 @@ final class SlowDisks {
         victims.forEach(id -> syncs.slow(id, each));
         String what = "syncs of %,d ms at %s".formatted(each.toMillis(), victims);
         return new Harm(Theme.SLOW_DISK, what, List.of(), Duration.ZERO, each, () -> {
-            members.ids().forEach(syncs::restore);
             victims.forEach(syncs::restore);
             syncTime = Duration.ZERO;
         });
-    }
-
-    /**
-     * Makes all disks as slow as the slowest. A member that syncs far more slowly than the leader writes keeps falling
-     * behind, so it would never become ready.
-     */
-    void spreadToAll() {
-        if (!syncTime.isZero()) {
-            members.ids().forEach(id -> equipment.slowSyncs().slow(id, syncTime));
-        }
     }
 
     /** How long the slowest disk's syncs are delayed now. */

@@ -19,6 +19,8 @@ public enum Theme {
     CRASH("crashes while starting"),
     /** SIGSTOP and SIGCONT, for shorter and longer than a session timeout. */
     PAUSE("pause"),
+    /** A leadership transfer whose successor may be killed or paused. */
+    TRANSFER("leadership transfer"),
     /** Members that cannot reach each other, or their clients. */
     PARTITION("partition"),
     /** Lost packets. */
