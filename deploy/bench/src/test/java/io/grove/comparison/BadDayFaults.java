@@ -18,6 +18,9 @@ import java.util.Map;
 record BadDayFaults(BadDayEnsemble ensemble, List<String> namespaces, LinkFaults links, Delays delays) {
     private static final Duration LINK_QUEUE = Duration.ofSeconds(2);
 
+    /** Such syncs make a leader write many small entries, even on a busy machine. */
+    private static final Duration FASTER_SYNC = Duration.ofMillis(100);
+
     /** Ends a fault, or a part of it. */
     interface Revert {
         void run() throws Exception;
@@ -27,8 +30,19 @@ record BadDayFaults(BadDayEnsemble ensemble, List<String> namespaces, LinkFaults
     Revert inject(BadDay day, List<String> group) throws Exception {
         return switch (day.kind()) {
             case SYNC, STALL, PAUSE, RTT -> injectEach(day, group);
+            case LOAD -> slowUnequally(day, group);
             case LOSS -> links.lose(receivers(day, group), day.severity())::run;
             case LINK -> links.limitBandwidth(receivers(day, group), day.severity(), LINK_QUEUE)::run;
+        };
+    }
+
+    private Revert slowUnequally(BadDay day, List<String> group) throws Exception {
+        List<String> others = day.target().isOneMember() ? ensemble.system().memberIds() : List.of();
+        others.forEach(member -> ensemble.syncs().slow(member, FASTER_SYNC));
+        Revert ofGroup = injectEach(day, group);
+        return () -> {
+            ofGroup.run();
+            others.forEach(ensemble.syncs()::restore);
         };
     }
 
@@ -46,7 +60,7 @@ record BadDayFaults(BadDayEnsemble ensemble, List<String> namespaces, LinkFaults
 
     private Revert injectOne(BadDay day, String member) throws Exception {
         return switch (day.kind()) {
-            case SYNC -> {
+            case SYNC, LOAD -> {
                 ensemble.syncs().slow(member, day.time());
                 yield () -> ensemble.syncs().restore(member);
             }

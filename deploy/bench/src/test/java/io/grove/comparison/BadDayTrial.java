@@ -32,6 +32,8 @@ final class BadDayTrial implements AutoCloseable {
     /** A burst occupies a slow link for a second, so bursts at this interval fill the link's queue. */
     private static final Duration BURST_INTERVAL = Duration.ofMillis(750);
 
+    private static final Duration LOAD_INTERVAL = Duration.ofMillis(2);
+
     private static final Duration POLL = Duration.ofMillis(20);
 
     private final BadDay day;
@@ -123,6 +125,8 @@ final class BadDayTrial implements AutoCloseable {
         }
         if (day.kind() == FaultKind.LINK) {
             Future<?> _ = background.submit(this::fillLinks);
+        } else if (day.kind() == FaultKind.LOAD) {
+            Future<?> _ = background.submit(this::sustainLoad);
         }
         for (Future<?> end : ends) {
             end.get();
@@ -160,6 +164,7 @@ final class BadDayTrial implements AutoCloseable {
         waitFor(Deadline.after(choices.operationDelay()));
         switch (day.operation()) {
             case NONE, DOWN -> {}
+            case CRASH -> ensemble.toSignal(roles.getLast()).kill();
             case KILL -> ensemble.toSignal(roles.get(0)).kill();
             case STOP -> ensemble.toSignal(roles.get(0)).terminate();
             case ROLLING -> {
@@ -179,6 +184,16 @@ final class BadDayTrial implements AutoCloseable {
             Deadline next = Deadline.after(BURST_INTERVAL);
             clients.writeLarge(day.severity()).get();
             waitFor(next);
+        }
+        return true;
+    }
+
+    /** Sends small writes at a fixed rate, whether or not earlier ones have replies, until the observation ends. */
+    private boolean sustainLoad() throws Exception {
+        Deadline begun = Deadline.after(Duration.ZERO);
+        for (long sent = 0; !background.isShutdown(); sent++) {
+            waitFor(Deadline.after(LOAD_INTERVAL.multipliedBy(sent).minus(begun.elapsed())));
+            clients.writeSmall();
         }
         return true;
     }

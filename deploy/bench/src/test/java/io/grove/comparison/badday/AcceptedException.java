@@ -12,6 +12,7 @@ import java.util.function.Predicate;
  * @param respects what may be worse, in the words of the {@link Verdict}
  */
 public record AcceptedException(String name, Predicate<BadDay> cases, Set<String> respects) {
+    private static final String OWN_DISK = "a member's own disk";
     private static final String LATCHES = Loss.LATCH.title();
     private static final String NATIVE_LOCKS = Loss.NATIVE_LOCK.title();
     private static final String JOBS = Loss.JOB.title();
@@ -19,14 +20,13 @@ public record AcceptedException(String name, Predicate<BadDay> cases, Set<String
     /** A member disconnects a client whose session of 10 s has not been confirmed for this time. */
     private static final int UNCONFIRMED_MS = 3_000;
 
-    /** A member that lags by this time disconnects its clients. */
+    /** A member whose state is this old disconnects its clients. */
     private static final int STALE_MS = 5_000;
 
     public static final List<AcceptedException> ALL = List.of(
-            new AcceptedException(
-                    "the leader's disk", AcceptedException::hasOnlyASlowLeader, Set.of(Verdict.OUTAGE, LATCHES)),
+            new AcceptedException(OWN_DISK, AcceptedException::hasOnlyASlowLeader, Set.of(Verdict.OUTAGE, LATCHES)),
             new AcceptedException("an election's syncs", AcceptedException::electsOnSlowDisks, Set.of(Verdict.OUTAGE)),
-            new AcceptedException("a lagging member", AcceptedException::hasALaggingFollower, Set.of(LATCHES)),
+            new AcceptedException(OWN_DISK, AcceptedException::hasAStalledFollower, Set.of(LATCHES)),
             new AcceptedException(
                     "unconfirmed sessions",
                     AcceptedException::interruptsConfirmations,
@@ -44,7 +44,7 @@ public record AcceptedException(String name, Predicate<BadDay> cases, Set<String
                 && (day.operation() != Operation.DOWN || day.voters() > 3);
     }
 
-    private static boolean hasALaggingFollower(BadDay day) {
+    private static boolean hasAStalledFollower(BadDay day) {
         return isOfDisks(day, STALE_MS) && day.target() == Target.FOLLOWER;
     }
 
@@ -53,7 +53,7 @@ public record AcceptedException(String name, Predicate<BadDay> cases, Set<String
     }
 
     private static boolean losesItsLeader(BadDay day) {
-        return day.operation() != Operation.NONE && day.operation() != Operation.DOWN;
+        return Set.of(Operation.ROLLING, Operation.KILL, Operation.STOP).contains(day.operation());
     }
 
     /** Whether a member can be without a confirmation from a majority for a fifth of the session timeout. */
@@ -63,6 +63,7 @@ public record AcceptedException(String name, Predicate<BadDay> cases, Set<String
             case STALL -> day.severity() >= UNCONFIRMED_MS && losesItsLeader(day);
             case PAUSE -> day.severity() >= UNCONFIRMED_MS;
             case LOSS -> day.severity() >= 20;
+            case LOAD -> false;
             case LINK -> true;
             case RTT -> day.severity() >= 500 && losesItsLeader(day);
         };

@@ -16,9 +16,16 @@ public record Choices(BadDay day, long seed) {
         return Duration.ofMillis(250 + random("stagger").nextInt(101));
     }
 
-    /** The time from the fault's start to the operation: about 2 s, or about the middle of a shorter fault. */
+    /**
+     * The time from the fault's start to the operation: about 2 s, about the middle of a shorter fault, or after enough
+     * load for a slow member to fall behind.
+     */
     public Duration operationDelay() {
-        int usualMs = day.kind().endsByItself() ? Math.min(2_000, day.severity() / 2) : 2_000;
+        int usualMs = switch (day.kind()) {
+            case STALL, PAUSE -> Math.min(2_000, day.severity() / 2);
+            case LOAD -> 20_000;
+            case SYNC, RTT, LOSS, LINK -> 2_000;
+        };
         return Duration.ofMillis(usualMs * (80L + random("operation").nextInt(41)) / 100);
     }
 

@@ -22,6 +22,8 @@ public final class CuratorClients implements AutoCloseable {
     /** A link of 1 Mbit/s needs one second for a value of this size. */
     private static final int LARGE_VALUE_BYTES = 125_000;
 
+    private static final int SMALL_VALUE_BYTES = 100;
+
     private static final byte[] LAST_VALUE = "last".getBytes(UTF_8);
     private static final Duration POLL = Duration.ofMillis(20);
 
@@ -47,6 +49,7 @@ public final class CuratorClients implements AutoCloseable {
             writers.get(i).client().create().creatingParentsIfNeeded().forPath(key(i));
         }
         writers.get(0).client().create().forPath(root + "/large");
+        writers.get(0).client().create().forPath(root + "/load");
         for (int i = 0; i < running; i++) {
             recipes.add(new CuratorRecipes(holders.get(i).client(), root + "/holder" + i, root + "/keys"));
             recipes.get(i).start(deadline);
@@ -71,6 +74,11 @@ public final class CuratorClients implements AutoCloseable {
             replies.add(writers.get(0).set(root + "/large", value));
         }
         return CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new));
+    }
+
+    /** Lets the first writer send one small write, without waiting for its reply. */
+    public void writeSmall() throws Exception {
+        CompletableFuture<Boolean> _ = writers.getFirst().set(root + "/load", new byte[SMALL_VALUE_BYTES]);
     }
 
     /**

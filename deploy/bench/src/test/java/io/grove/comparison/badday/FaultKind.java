@@ -7,6 +7,9 @@ import java.util.Locale;
 public enum FaultKind {
     /** Each sync takes this many milliseconds. */
     SYNC("slow syncs", 10, 100, 300, 1_000, 2_200, 5_000),
+    /** Like {@link #SYNC}, while the other members' syncs take 100 ms, and a client writes 500 times a second. */
+    LOAD("sustained load on unequal disks", 300, 600),
+
     /** No sync completes for this many milliseconds. */
     STALL("disk stalls", 1_000, 3_000, 9_000, 30_000),
     /** The process is stopped with SIGSTOP for this many milliseconds. */
@@ -44,7 +47,7 @@ public enum FaultKind {
     /** The part of a case's name for this severity, such as {@code sync-300ms}. */
     String label(int severity) {
         String amount = switch (this) {
-            case SYNC, STALL, PAUSE, RTT -> severity % 1_000 == 0 ? severity / 1_000 + "s" : severity + "ms";
+            case SYNC, LOAD, STALL, PAUSE, RTT -> severity % 1_000 == 0 ? severity / 1_000 + "s" : severity + "ms";
             case LOSS -> severity + "pct";
             case LINK -> severity + "mbit";
         };

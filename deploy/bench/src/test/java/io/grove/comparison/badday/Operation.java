@@ -9,6 +9,9 @@ public enum Operation {
     DOWN,
     /** During the fault, each member gets SIGTERM and is restarted, the leader last. */
     ROLLING,
+    /** A follower gets SIGKILL during the fault. It is never the follower that {@link Target#FOLLOWER} affects. */
+    CRASH,
+
     /** The leader gets SIGKILL during the fault. */
     KILL,
     /** The leader gets SIGTERM during the fault. */

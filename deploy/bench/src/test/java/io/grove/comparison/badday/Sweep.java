@@ -3,7 +3,7 @@ package io.grove.comparison.badday;
 import java.util.List;
 
 /**
- * The fixed selection of cases that a sweep runs. It takes 20 minutes, so the expensive cases are few: faults
+ * The fixed selection of cases that a sweep runs. It takes 25 minutes, so the expensive cases are few: faults
  * of 30 s, syncs of several seconds, and rolling restarts.
  */
 public final class Sweep {
@@ -21,6 +21,8 @@ public final class Sweep {
             3-sync-2200ms-followersfirst
             3-sync-5s-leader
             3-sync-5s-all-kill
+            3-load-600ms-follower-crash
+            3-load-300ms-follower-rolling
             3-stall-1s-all-kill
             3-stall-3s-leader
             3-stall-3s-follower-down
@@ -57,6 +59,7 @@ public final class Sweep {
             5-sync-1s-all-stop
             5-sync-2200ms-leader-down
             5-sync-5s-follower
+            5-load-600ms-follower-crash
             5-stall-1s-followersfirst
             5-stall-3s-all-down
             5-stall-9s-leaderfirst
