@@ -266,21 +266,29 @@ tests:
     interval: 15s
     input_series:
       - series: 'grove_raft_commit_stalled_seconds{job="grove", instance="m1"}'
-        values: '0 10 25 40 0'
+        values: '0 10+15x9'
+      - series: 'grove_raft_progress_bound_seconds{job="grove", instance="m1"}'
+        values: '4x10'
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
-        eval_time: 1m
+        eval_time: 2m
         exp_samples:
           - labels: '{alertname="GroveCommitStalled"}'
             value: 1
-  - name: "GroveCommitStalled is silent"
+  - name: "GroveCommitStalled is silent if the leader is replaced, or all disks are slow"
     interval: 15s
     input_series:
       - series: 'grove_raft_commit_stalled_seconds{job="grove", instance="m1"}'
-        values: '0 2 0 12 0'
+        values: '0x7 5 0 0'
+      - series: 'grove_raft_progress_bound_seconds{job="grove", instance="m1"}'
+        values: '4x10'
+      - series: 'grove_raft_commit_stalled_seconds{job="grove-slow", instance="m1"}'
+        values: '5x10'
+      - series: 'grove_raft_progress_bound_seconds{job="grove-slow", instance="m1"}'
+        values: '34x10'
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
-        eval_time: 1m
+        eval_time: 2m
         exp_samples: []
   - name: "GroveDiskStalled fires"
     interval: 30s

@@ -2030,8 +2030,10 @@ type Health struct {
 	BackupAge *durationpb.Duration `protobuf:"bytes,11,opt,name=backup_age,json=backupAge,proto3" json:"backup_age,omitempty"`
 	// Interval between scheduled backups. Not set without a backup schedule.
 	BackupInterval *durationpb.Duration `protobuf:"bytes,12,opt,name=backup_interval,json=backupInterval,proto3" json:"backup_interval,omitempty"`
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// How long this leader has been given writes without committing any. Set only beyond the progress bound.
+	CommitStalled *durationpb.Duration `protobuf:"bytes,13,opt,name=commit_stalled,json=commitStalled,proto3" json:"commit_stalled,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Health) Reset() {
@@ -2144,6 +2146,13 @@ func (x *Health) GetBackupAge() *durationpb.Duration {
 func (x *Health) GetBackupInterval() *durationpb.Duration {
 	if x != nil {
 		return x.BackupInterval
+	}
+	return nil
+}
+
+func (x *Health) GetCommitStalled() *durationpb.Duration {
+	if x != nil {
+		return x.CommitStalled
 	}
 	return nil
 }
@@ -3437,7 +3446,7 @@ const file_grove_v1_cluster_proto_rawDesc = "" +
 	"\fHistoryReach\x12\x12\n" +
 	"\x04zxid\x18\x01 \x01(\x03R\x04zxid\x12\x17\n" +
 	"\atime_ms\x18\x02 \x01(\x03R\x06timeMs\x12\x14\n" +
-	"\x05bytes\x18\x03 \x01(\x03R\x05bytes\"\xe7\x04\n" +
+	"\x05bytes\x18\x03 \x01(\x03R\x05bytes\"\xa9\x05\n" +
 	"\x06Health\x121\n" +
 	"\x06period\x18\x01 \x01(\v2\x19.google.protobuf.DurationR\x06period\x12\x1c\n" +
 	"\telections\x18\x02 \x01(\x05R\telections\x12\x1b\n" +
@@ -3452,7 +3461,8 @@ const file_grove_v1_cluster_proto_rawDesc = "" +
 	" \x01(\x03R\vsessionsMax\x128\n" +
 	"\n" +
 	"backup_age\x18\v \x01(\v2\x19.google.protobuf.DurationR\tbackupAge\x12B\n" +
-	"\x0fbackup_interval\x18\f \x01(\v2\x19.google.protobuf.DurationR\x0ebackupIntervalB\x12\n" +
+	"\x0fbackup_interval\x18\f \x01(\v2\x19.google.protobuf.DurationR\x0ebackupInterval\x12@\n" +
+	"\x0ecommit_stalled\x18\r \x01(\v2\x19.google.protobuf.DurationR\rcommitStalledB\x12\n" +
 	"\x10_disk_free_bytes\"(\n" +
 	"\x0eGetLoadRequest\x12\x16\n" +
 	"\x06tenant\x18\x01 \x01(\tR\x06tenant\"\xac\x02\n" +
@@ -3685,48 +3695,49 @@ var file_grove_v1_cluster_proto_depIdxs = []int32{
 	42, // 41: grove.v1.Health.certificate_remaining:type_name -> google.protobuf.Duration
 	42, // 42: grove.v1.Health.backup_age:type_name -> google.protobuf.Duration
 	42, // 43: grove.v1.Health.backup_interval:type_name -> google.protobuf.Duration
-	43, // 44: grove.v1.GetLoadResponse.header:type_name -> grove.v1.ResponseHeader
-	42, // 45: grove.v1.GetLoadResponse.period:type_name -> google.protobuf.Duration
-	30, // 46: grove.v1.GetLoadResponse.all:type_name -> grove.v1.LoadShare
-	30, // 47: grove.v1.GetLoadResponse.clients:type_name -> grove.v1.LoadShare
-	30, // 48: grove.v1.GetLoadResponse.paths:type_name -> grove.v1.LoadShare
-	30, // 49: grove.v1.GetLoadResponse.operations:type_name -> grove.v1.LoadShare
-	43, // 50: grove.v1.ListAuditRecordsResponse.header:type_name -> grove.v1.ResponseHeader
-	33, // 51: grove.v1.ListAuditRecordsResponse.records:type_name -> grove.v1.AuditRecord
-	45, // 52: grove.v1.AuditRecord.identities:type_name -> grove.v1.Identity
-	43, // 53: grove.v1.BackupResponse.header:type_name -> grove.v1.ResponseHeader
-	38, // 54: grove.v1.BackupResponse.summary:type_name -> grove.v1.BackupSummary
-	43, // 55: grove.v1.FinishUpgradeResponse.header:type_name -> grove.v1.ResponseHeader
-	41, // 56: grove.v1.FinishUpgradeResponse.members:type_name -> grove.v1.KnownLevel
-	2,  // 57: grove.v1.ClusterService.GetStatus:input_type -> grove.v1.GetStatusRequest
-	36, // 58: grove.v1.ClusterService.Backup:input_type -> grove.v1.BackupRequest
-	39, // 59: grove.v1.ClusterService.FinishUpgrade:input_type -> grove.v1.FinishUpgradeRequest
-	28, // 60: grove.v1.ClusterService.GetLoad:input_type -> grove.v1.GetLoadRequest
-	31, // 61: grove.v1.ClusterService.ListAuditRecords:input_type -> grove.v1.ListAuditRecordsRequest
-	15, // 62: grove.v1.ClusterService.InitEnsemble:input_type -> grove.v1.InitEnsembleRequest
-	5,  // 63: grove.v1.ClusterService.ListMembers:input_type -> grove.v1.ListMembersRequest
-	7,  // 64: grove.v1.ClusterService.AddMember:input_type -> grove.v1.AddMemberRequest
-	9,  // 65: grove.v1.ClusterService.PromoteMember:input_type -> grove.v1.PromoteMemberRequest
-	11, // 66: grove.v1.ClusterService.RemoveMember:input_type -> grove.v1.RemoveMemberRequest
-	13, // 67: grove.v1.ClusterService.ReplaceMember:input_type -> grove.v1.ReplaceMemberRequest
-	17, // 68: grove.v1.ClusterService.TransferLeadership:input_type -> grove.v1.TransferLeadershipRequest
-	19, // 69: grove.v1.ClusterService.GetStatus:output_type -> grove.v1.GetStatusResponse
-	37, // 70: grove.v1.ClusterService.Backup:output_type -> grove.v1.BackupResponse
-	40, // 71: grove.v1.ClusterService.FinishUpgrade:output_type -> grove.v1.FinishUpgradeResponse
-	29, // 72: grove.v1.ClusterService.GetLoad:output_type -> grove.v1.GetLoadResponse
-	32, // 73: grove.v1.ClusterService.ListAuditRecords:output_type -> grove.v1.ListAuditRecordsResponse
-	16, // 74: grove.v1.ClusterService.InitEnsemble:output_type -> grove.v1.InitEnsembleResponse
-	6,  // 75: grove.v1.ClusterService.ListMembers:output_type -> grove.v1.ListMembersResponse
-	8,  // 76: grove.v1.ClusterService.AddMember:output_type -> grove.v1.AddMemberResponse
-	10, // 77: grove.v1.ClusterService.PromoteMember:output_type -> grove.v1.PromoteMemberResponse
-	12, // 78: grove.v1.ClusterService.RemoveMember:output_type -> grove.v1.RemoveMemberResponse
-	14, // 79: grove.v1.ClusterService.ReplaceMember:output_type -> grove.v1.ReplaceMemberResponse
-	18, // 80: grove.v1.ClusterService.TransferLeadership:output_type -> grove.v1.TransferLeadershipResponse
-	69, // [69:81] is the sub-list for method output_type
-	57, // [57:69] is the sub-list for method input_type
-	57, // [57:57] is the sub-list for extension type_name
-	57, // [57:57] is the sub-list for extension extendee
-	0,  // [0:57] is the sub-list for field type_name
+	42, // 44: grove.v1.Health.commit_stalled:type_name -> google.protobuf.Duration
+	43, // 45: grove.v1.GetLoadResponse.header:type_name -> grove.v1.ResponseHeader
+	42, // 46: grove.v1.GetLoadResponse.period:type_name -> google.protobuf.Duration
+	30, // 47: grove.v1.GetLoadResponse.all:type_name -> grove.v1.LoadShare
+	30, // 48: grove.v1.GetLoadResponse.clients:type_name -> grove.v1.LoadShare
+	30, // 49: grove.v1.GetLoadResponse.paths:type_name -> grove.v1.LoadShare
+	30, // 50: grove.v1.GetLoadResponse.operations:type_name -> grove.v1.LoadShare
+	43, // 51: grove.v1.ListAuditRecordsResponse.header:type_name -> grove.v1.ResponseHeader
+	33, // 52: grove.v1.ListAuditRecordsResponse.records:type_name -> grove.v1.AuditRecord
+	45, // 53: grove.v1.AuditRecord.identities:type_name -> grove.v1.Identity
+	43, // 54: grove.v1.BackupResponse.header:type_name -> grove.v1.ResponseHeader
+	38, // 55: grove.v1.BackupResponse.summary:type_name -> grove.v1.BackupSummary
+	43, // 56: grove.v1.FinishUpgradeResponse.header:type_name -> grove.v1.ResponseHeader
+	41, // 57: grove.v1.FinishUpgradeResponse.members:type_name -> grove.v1.KnownLevel
+	2,  // 58: grove.v1.ClusterService.GetStatus:input_type -> grove.v1.GetStatusRequest
+	36, // 59: grove.v1.ClusterService.Backup:input_type -> grove.v1.BackupRequest
+	39, // 60: grove.v1.ClusterService.FinishUpgrade:input_type -> grove.v1.FinishUpgradeRequest
+	28, // 61: grove.v1.ClusterService.GetLoad:input_type -> grove.v1.GetLoadRequest
+	31, // 62: grove.v1.ClusterService.ListAuditRecords:input_type -> grove.v1.ListAuditRecordsRequest
+	15, // 63: grove.v1.ClusterService.InitEnsemble:input_type -> grove.v1.InitEnsembleRequest
+	5,  // 64: grove.v1.ClusterService.ListMembers:input_type -> grove.v1.ListMembersRequest
+	7,  // 65: grove.v1.ClusterService.AddMember:input_type -> grove.v1.AddMemberRequest
+	9,  // 66: grove.v1.ClusterService.PromoteMember:input_type -> grove.v1.PromoteMemberRequest
+	11, // 67: grove.v1.ClusterService.RemoveMember:input_type -> grove.v1.RemoveMemberRequest
+	13, // 68: grove.v1.ClusterService.ReplaceMember:input_type -> grove.v1.ReplaceMemberRequest
+	17, // 69: grove.v1.ClusterService.TransferLeadership:input_type -> grove.v1.TransferLeadershipRequest
+	19, // 70: grove.v1.ClusterService.GetStatus:output_type -> grove.v1.GetStatusResponse
+	37, // 71: grove.v1.ClusterService.Backup:output_type -> grove.v1.BackupResponse
+	40, // 72: grove.v1.ClusterService.FinishUpgrade:output_type -> grove.v1.FinishUpgradeResponse
+	29, // 73: grove.v1.ClusterService.GetLoad:output_type -> grove.v1.GetLoadResponse
+	32, // 74: grove.v1.ClusterService.ListAuditRecords:output_type -> grove.v1.ListAuditRecordsResponse
+	16, // 75: grove.v1.ClusterService.InitEnsemble:output_type -> grove.v1.InitEnsembleResponse
+	6,  // 76: grove.v1.ClusterService.ListMembers:output_type -> grove.v1.ListMembersResponse
+	8,  // 77: grove.v1.ClusterService.AddMember:output_type -> grove.v1.AddMemberResponse
+	10, // 78: grove.v1.ClusterService.PromoteMember:output_type -> grove.v1.PromoteMemberResponse
+	12, // 79: grove.v1.ClusterService.RemoveMember:output_type -> grove.v1.RemoveMemberResponse
+	14, // 80: grove.v1.ClusterService.ReplaceMember:output_type -> grove.v1.ReplaceMemberResponse
+	18, // 81: grove.v1.ClusterService.TransferLeadership:output_type -> grove.v1.TransferLeadershipResponse
+	70, // [70:82] is the sub-list for method output_type
+	58, // [58:70] is the sub-list for method input_type
+	58, // [58:58] is the sub-list for extension type_name
+	58, // [58:58] is the sub-list for extension extendee
+	0,  // [0:58] is the sub-list for field type_name
 }
 
 func init() { file_grove_v1_cluster_proto_init() }

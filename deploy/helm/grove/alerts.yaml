@@ -126,13 +126,14 @@ groups:
           runbook_url: docs/operate/runbook.md#groveelectionsoften
 
       - alert: GroveCommitStalled
-        # The range bridges the elections of a leader that keeps stepping down.
-        expr: max by (job, namespace) (max_over_time(grove_raft_commit_stalled_seconds[1m])) > 30
+        # A leader that is replaced causes no alert, unless its successors stall too.
+        expr: max by (job, namespace) (grove_raft_commit_stalled_seconds > grove_raft_progress_bound_seconds)
+        for: 10s
         labels:
           severity: critical
         annotations:
           summary: "{{ $labels.job }} commits no writes"
-          description: "The leader has had log entries for {{ $value | humanizeDuration }} without committing any."
+          description: "The leader has had writes for {{ $value | humanizeDuration }} without committing any."
           runbook_url: docs/operate/runbook.md#grovecommitstalled
 
       - alert: GroveDiskSlow

@@ -32,7 +32,17 @@ final class CommitStall {
         DISK,
 
         /** A majority responds to the leader's heartbeats, but the entries do not reach a majority. */
-        NETWORK
+        NETWORK,
+
+        /** No write has been applied within the progress bound, for any other reason. */
+        UNKNOWN
+    }
+
+    /** The role of a member. A new leader accepts no writes until it has applied an entry of its own term. */
+    enum Role {
+        NOT_LEADER,
+        NEW_LEADER,
+        READY_LEADER
     }
 
     /**
@@ -44,13 +54,24 @@ final class CommitStall {
      */
     record Sample(
             RaftPeerId self,
-            boolean isLeader,
+            Role role,
             RaftConfiguration members,
             long commitIndex,
             long nextIndex,
             long syncedIndex,
             long lastIndex,
             Function<RaftPeerId, FollowerStatus> followers) {
+        boolean isLeader() {
+            return role != Role.NOT_LEADER;
+        }
+
+        /** Whether the next entry waits only for data that a majority is receiving, however slowly. */
+        boolean isNextEntryInTransit() {
+            return lastIndex >= nextIndex
+                    && !hasQuorumWith(follower -> follower.matchIndex() >= nextIndex)
+                    && hasQuorumWith(hasNextEntryOr(Delivery.ADVANCING));
+        }
+
         /** Whether the followers that meet a condition are a quorum together with the leader. */
         boolean hasQuorumWith(Predicate<FollowerStatus> condition) {
             return Quorum.exists(
@@ -69,7 +90,7 @@ final class CommitStall {
         }
     }
 
-    /** How long a leader may be stalled before it looks for a successor, so that it has one after two timeouts. */
+    /** The time that a new leader gets, and one whose entries do not arrive, before it looks for a successor. */
     static long toleratedMs(long electionTimeoutMs) {
         return 7 * electionTimeoutMs / 4;
     }
@@ -87,11 +108,12 @@ final class CommitStall {
         Cause found = isPending && log.isLeader() ? cause(log, electionTimeoutMs) : null;
         causeSinceMs = isStalled && found == cause ? causeSinceMs : nowMs;
         cause = found;
-        // A network cause need not persist, because a link counts as blocked only after it has failed twice.
-        long causeMinMs = found == Cause.DISK ? toleratedMs(electionTimeoutMs) : 0;
-        return stalledMs >= toleratedMs(electionTimeoutMs) && nowMs - causeSinceMs >= causeMinMs
-                ? Optional.ofNullable(found)
-                : Optional.empty();
+        // A stalled disk gets as much time as a silent leader. A network cause need not persist, because a link counts
+        // as blocked only after it has failed twice.
+        boolean isLate = found == Cause.DISK
+                ? Math.min(stalledMs, nowMs - causeSinceMs) >= electionTimeoutMs
+                : stalledMs >= toleratedMs(electionTimeoutMs);
+        return isLate ? Optional.ofNullable(found) : Optional.empty();
     }
 
     private static @Nullable Cause cause(Sample log, long electionTimeoutMs) {

@@ -176,6 +176,11 @@ final class DiskMonitor implements AutoCloseable {
         return stalledMs;
     }
 
+    /** How long a sync took in the last finished probe write, which has two. */
+    long syncMs() {
+        return probe.lastProbeMs() / 2;
+    }
+
     /** Whether the disk is so slow that another member would be a better leader. */
     boolean isSlow() {
         return Math.max(stalledMs, probe.lastProbeMs()) >= SLOW_PROBE_MS;

@@ -30,6 +30,8 @@ interface LocalLog {
 
     String NOT_RUNNING = "this member is not running";
 
+    default void expectWrite() {}
+
     default CompletableFuture<Void> propose(Batch batch) {
         return CompletableFuture.failedFuture(new ProposalException(ProposalException.Reason.CLOSED, NOT_RUNNING));
     }

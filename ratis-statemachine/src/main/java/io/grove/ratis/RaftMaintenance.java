@@ -25,6 +25,10 @@ import org.slf4j.LoggerFactory;
 final class RaftMaintenance implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RaftMaintenance.class);
     private static final long TASK_PERIOD_MS = 200;
+
+    /** A leader with writes checks its progress more often, because all writes wait until it notices a stall. */
+    private static final long BUSY_LEADER_MS = 40;
+
     /** While the log and the role do not change, the tasks run once a second. The failure checks never slow down. */
     private static final int IDLE_PERIODS = 5;
     /**
@@ -89,7 +93,7 @@ final class RaftMaintenance implements AutoCloseable {
                 contact::check,
                 lock::check,
                 startTimeouts::tick,
-                () -> stepDown.tick(disk.stalledMs()),
+                () -> checkLeader(stepDown),
                 collaborators.leadership()::checkIfChanged,
                 watchdog::tick);
         round = List.of(
@@ -120,6 +124,16 @@ final class RaftMaintenance implements AutoCloseable {
             runTask(this::queueRoundIfDue);
         });
         repeat(lockProbe, LOCK_PROBE_MS, lock::pass);
+    }
+
+    private void checkLeader(StepDownMonitor stepDown) {
+        Runnable check = () -> stepDown.tick(new Resignation.Disk(disk.stalledMs(), disk.syncMs()));
+        check.run();
+        if (stepDown.hasWritten()) {
+            for (long delayMs = BUSY_LEADER_MS; delayMs < TASK_PERIOD_MS; delayMs += BUSY_LEADER_MS) {
+                ScheduledFuture<?> _ = checks.schedule(() -> runTask(check), delayMs, TimeUnit.MILLISECONDS);
+            }
+        }
     }
 
     private void queueRoundIfDue() {

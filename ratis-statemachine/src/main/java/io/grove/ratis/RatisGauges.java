@@ -39,9 +39,14 @@ final class RatisGauges implements AutoCloseable {
     void showStalls(SilenceRule silence, StepDownMonitor stepDown) {
         gauge(
                 "grove.raft.commit.stalled.seconds",
-                "Time for which the leader has had entries without committing any",
+                "Time for which the leader has had writes without committing any",
                 stepDown,
                 monitor -> monitor.commitStalledMs() / 1_000.0);
+        gauge(
+                "grove.raft.progress.bound.seconds",
+                "Time within which the leader should commit a write",
+                stepDown,
+                monitor -> monitor.progressBoundMs() / 1_000.0);
         gauge("grove.raft.peer.resets", "Peer reconnections", silence, SilenceRule::replacements);
         counter("grove.raft.peer.reconnections", "Peer reconnections", silence, SilenceRule::replacements);
     }

@@ -239,6 +239,11 @@ public final class RatisNode implements ReplicatedLog, MembershipLog, Succession
     }
 
     @Override
+    public void expectWrite() {
+        log.expectWrite();
+    }
+
+    @Override
     public CompletableFuture<Void> propose(Batch batch) {
         return log.propose(batch);
     }

@@ -50,6 +50,7 @@ final class RunningLog implements LocalLog {
     private final RatisSuccession succession;
     private final MemberDisk memory;
     private final SilenceRule silence;
+    private final WriteStall writes;
     private final StepDownMonitor stepDown;
     private final RaftMaintenance maintenance;
     private final HistoryKeeper history;
@@ -94,7 +95,8 @@ final class RunningLog implements LocalLog {
         memory = new MemberDisk(division, membership, snapshots, timing, guard.memory());
         history = new HistoryKeeper(memory, machine, settings.storage().history());
         silence = transport.silence();
-        stepDown = new StepDownMonitor(division, transport, membership, succession, timing);
+        writes = new WriteStall(() -> machine.state().zxid());
+        stepDown = new StepDownMonitor(division, transport, membership, succession, writes, timing);
         maintenance =
                 new RaftMaintenance(settings, guard.standing(), memory, contact, stepDown, silence, collaborators);
     }
@@ -153,6 +155,11 @@ final class RunningLog implements LocalLog {
             case LISTENER -> Role.LISTENER;
             default -> Role.STARTING;
         };
+    }
+
+    @Override
+    public void expectWrite() {
+        writes.given();
     }
 
     @Override

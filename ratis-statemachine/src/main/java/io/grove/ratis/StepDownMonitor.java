@@ -23,10 +23,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a leader step down that has lost its majority (RB-17), or that {@linkplain CommitStall cannot commit} (RB-21)
- * and has found a {@linkplain SuccessorSearch successor}. Ratis checks only the majority, and only when it has had
- * nothing to do for an election timeout and no new member is catching up. One thread calls {@link #tick}, several times
- * a second. That thread must never wait for the disk.
+ * Makes a leader step down that has lost its majority (RB-17), or that cannot commit and has found a successor
+ * ({@link Resignation}). Ratis checks only the majority, and only when it has had nothing to do for an election timeout
+ * and no new member is catching up. One thread calls {@link #tick}, several times a second. That thread must never wait
+ * for the disk.
  */
 final class StepDownMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(StepDownMonitor.class);
@@ -37,10 +37,11 @@ final class StepDownMonitor {
     private final RatisMembership membership;
     private final RatisSuccession succession;
     private final RatisSettings.Timing timing;
-    private final CommitStall stall = new CommitStall();
-    private final SuccessorSearch search;
+    private final Resignation resignation;
     private final OwnPauses pauses;
     private long leadingTerm = -1;
+    private long lastIndex;
+    private boolean isWriting;
 
     /** When this member became leader, or was last asked to step down. */
     private Timestamp since = Timestamp.currentTime();
@@ -50,6 +51,7 @@ final class StepDownMonitor {
             TransportSettings transport,
             RatisMembership membership,
             RatisSuccession succession,
+            WriteStall writes,
             RatisSettings.Timing timing) {
         this.division = division;
         this.followers = transport.followers();
@@ -57,15 +59,14 @@ final class StepDownMonitor {
         this.membership = membership;
         this.succession = succession;
         this.timing = timing;
-        this.search = new SuccessorSearch(voter -> TrialElections.of(division).couldSucceed(division, voter));
+        this.resignation = new Resignation(
+                writes, new SuccessorSearch(voter -> TrialElections.of(division).couldSucceed(division, voter)));
         this.pauses = new OwnPauses(Timestamp::currentTimeNanos, 2L * timing.electionTimeoutMaxMs());
         ElectionTimer.setLeaderSilenceMax(division, () -> silenceMaxMs() + ElectionTimer.maxMs(division));
     }
 
-    /**
-     * Checks once. {@code diskStalledMs} is {@link DiskMonitor#stalledMs}, which also reveals an idle leader's stall.
-     */
-    void tick(long diskStalledMs) {
+    /** Checks once. */
+    void tick(Resignation.Disk disk) {
         pauses.tick();
         DivisionInfo info = division.getInfo();
         long term = info.getCurrentTerm();
@@ -78,22 +79,27 @@ final class StepDownMonitor {
             leadingTerm = term;
             since = Timestamp.currentTime();
         }
-        Optional<CommitStall.Cause> cause = stall.observe(log, nowMs, timeoutMs)
-                .or(() -> diskStalledMs > 0 ? Optional.of(CommitStall.Cause.DISK) : Optional.empty())
-                .filter(found -> log.isLeader() && since.elapsedTimeMs() >= CommitStall.toleratedMs(timeoutMs));
-        long stalledMs = Math.max(stall.stalledMs(), diskStalledMs);
-        List<RaftPeerId> winners =
-                search.poll(cause.isPresent() ? responsiveVoters() : List.of(), stalledMs, nowMs, timeoutMs);
-        Optional<RaftPeerId> successor = cause.flatMap(found -> CommitStall.successor(log, found, winners));
+        isWriting |= log.isLeader() && (log.lastIndex() != lastIndex || log.lastIndex() > log.commitIndex());
+        lastIndex = log.lastIndex();
+        boolean mayResign = log.isLeader() && since.elapsedTimeMs() >= CommitStall.toleratedMs(timeoutMs);
+        Optional<Resignation.Decision> decision =
+                resignation.observe(log, disk, mayResign ? responsiveVoters() : List.of(), nowMs, timeoutMs);
         long silenceMaxMs = silenceMaxMs();
-        if (successor.isPresent()) {
-            resign(term, cause.orElseThrow(), stalledMs, successor.get());
+        if (decision.isPresent()) {
+            resign(term, decision.get());
         } else if (log.isLeader()
                 && since.elapsedTimeMs() > silenceMaxMs
                 && !log.hasQuorumWith(follower -> follower.silentMs() <= silenceMaxMs)) {
             LOG.warn("event=majority_lost term={} silent_ms={}: stepping down", term, silenceMaxMs);
             stepDown();
         }
+    }
+
+    /** Whether this member has led and had entries to commit since the last call. */
+    boolean hasWritten() {
+        boolean hasWritten = isWriting;
+        isWriting = false;
+        return hasWritten;
     }
 
     /**
@@ -106,33 +112,41 @@ final class StepDownMonitor {
     private CommitStall.Sample sample() {
         RaftLog log = division.getRaftLog();
         long commitIndex = log.getLastCommittedIndex();
-        long lastIndex = log.getNextIndex() - 1;
+        long endIndex = log.getNextIndex() - 1;
+        CommitStall.Role role = role();
         return new CommitStall.Sample(
                 division.getId(),
-                division.getInfo().isLeader(),
+                role,
                 division.getRaftConf(),
                 commitIndex,
-                division.getInfo().isLeaderReady() ? commitIndex + 1 : lastIndex,
+                role == CommitStall.Role.READY_LEADER ? commitIndex + 1 : endIndex,
                 log.getFlushIndex(),
-                lastIndex,
+                endIndex,
                 followers::status);
+    }
+
+    private CommitStall.Role role() {
+        if (division.getInfo().isLeaderReady()) {
+            return CommitStall.Role.READY_LEADER;
+        }
+        return division.getInfo().isLeader() ? CommitStall.Role.NEW_LEADER : CommitStall.Role.NOT_LEADER;
     }
 
     /**
      * Steps down and nominates a successor. Ratis's leadership transfer needs a successor with the whole log, which the
      * stall may prevent.
      */
-    private void resign(long term, CommitStall.Cause cause, long stalledMs, RaftPeerId successor) {
+    private void resign(long term, Resignation.Decision decision) {
         abstention.resigned();
         stepDown();
-        Daemons.create("grove-raft-resign", () -> succession.nominate(successor, term))
+        Daemons.create("grove-raft-resign", () -> succession.nominate(decision.successor(), term))
                 .start();
         LOG.warn(
                 "event=commit_stalled term={} cause={} for_ms={} successor={}: stepping down",
                 term,
-                cause.name().toLowerCase(Locale.ROOT),
-                stalledMs,
-                successor);
+                decision.cause().name().toLowerCase(Locale.ROOT),
+                decision.stalledMs(),
+                decision.successor());
     }
 
     private void stepDown() {
@@ -150,8 +164,13 @@ final class StepDownMonitor {
                 .toList();
     }
 
-    /** See {@link CommitStall#stalledMs}. Any thread may call this. */
+    /** See {@link Resignation#stalledMs}. Any thread may call this. */
     long commitStalledMs() {
-        return stall.stalledMs();
+        return resignation.stalledMs();
+    }
+
+    /** See {@link Resignation#boundMs}. Any thread may call this. */
+    long progressBoundMs() {
+        return resignation.boundMs();
     }
 }

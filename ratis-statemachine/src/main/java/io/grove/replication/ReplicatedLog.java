@@ -11,6 +11,12 @@ import org.jspecify.annotations.Nullable;
 public interface ReplicatedLog extends AutoCloseable {
 
     /**
+     * Reports that this leader was given a write, which may not have been proposed yet. If no write is applied within
+     * the progress bound, the leader reports a stall, and steps down for a voter that would do better. Needs no lock.
+     */
+    default void expectWrite() {}
+
+    /**
      * Proposes one log entry. One thread at a time calls it, so that the order of the log is the order of the calls.
      * Does not block.
      *

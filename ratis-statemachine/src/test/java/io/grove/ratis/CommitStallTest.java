@@ -37,7 +37,7 @@ class CommitStallTest {
         long nextIndex = commitIndex + inheritedEntries + 1;
         return new CommitStall.Sample(
                 RaftPeerId.valueOf("0"),
-                isLeader,
+                isLeader ? CommitStall.Role.READY_LEADER : CommitStall.Role.NOT_LEADER,
                 ServerImplUtils.newRaftConfiguration(voters, List.of(), 0, List.of(), List.of()),
                 commitIndex,
                 nextIndex,

@@ -33,6 +33,7 @@ class ResignationSimulationTest {
     private static final long NEVER = Integer.MAX_VALUE;
     private static final Disk FAST = new Disk(5, 0, 0);
     private static final Disk DOWN = new Disk(NEVER, 0, 0);
+    private static final Resignation.Disk UNPROBED = new Resignation.Disk(0, 0);
 
     /** A disk whose syncs take a fixed time, and do not finish during its stall. */
     private record Disk(long syncMs, long stallFromMs, long stallToMs) {
@@ -95,7 +96,30 @@ class ResignationSimulationTest {
 
             assertThat(resignationMs(disks).orElse(NEVER) - own.stallFromMs())
                     .as("seed %d: %s", seed, disks)
-                    .isLessThanOrEqualTo(syncMs == 5 ? 2 * TIMEOUT_MS + 2 * TICK_MS : 4 * TIMEOUT_MS + 8L * syncMs);
+                    .isLessThanOrEqualTo(syncMs == 5 ? TIMEOUT_MS + 3 * TICK_MS : 4 * TIMEOUT_MS + 8L * syncMs);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5})
+    void aLeaderThatLogsNoMoreWritesIsReplacedAfterTheProgressBound(int voters) {
+        for (int syncMs : List.of(5, 100, 1_000)) {
+            OptionalLong resignedMs = new Simulation(disks(voters, voter -> Disk.slow(syncMs)), FAULT_MS).run();
+
+            assertThat(resignedMs.orElse(NEVER) - FAULT_MS)
+                    .as("syncs of %d ms", syncMs)
+                    .isBetween(5 * TIMEOUT_MS, 8 * TIMEOUT_MS + 30L * syncMs);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5})
+    void aStallOfTheFollowersCausesNoElectionWhenItEnds(int voters) {
+        for (int forMs = 1_000; forMs < 30_000; forMs += 37) {
+            Disk stalled = Disk.stalled(FAULT_MS, forMs);
+            List<Disk> disks = disks(voters, voter -> voter == 0 ? FAST : stalled);
+
+            assertThat(resignationMs(disks)).as("%s", disks).isEmpty();
         }
     }
 
@@ -105,21 +129,24 @@ class ResignationSimulationTest {
 
     /** When the leader resigns; empty if it leads until the end. */
     private static OptionalLong resignationMs(List<Disk> disks) {
-        return new Simulation(disks).run();
+        return new Simulation(disks, NEVER).run();
     }
 
     private static final class Simulation {
         private final List<Disk> disks;
         private final List<RaftPeerId> ids;
         private final RaftConfiguration members;
-        private final CommitStall stall = new CommitStall();
         private final IdentityHashMap<CompletableFuture<Boolean>, Long> trialEndsMs = new IdentityHashMap<>();
-        private final SuccessorSearch search = new SuccessorSearch(this::trialElection);
+        private final WriteStall writes = new WriteStall(() -> this.commitIndex);
+        private final Resignation resignation = new Resignation(writes, new SuccessorSearch(this::trialElection));
+        private final long rejectsFromMs;
         private long nowMs;
         private long commitIndex;
         private long appendedMs;
 
-        Simulation(List<Disk> disks) {
+        /** From {@code rejectsFromMs}, no further write reaches the leader's log. */
+        Simulation(List<Disk> disks, long rejectsFromMs) {
+            this.rejectsFromMs = rejectsFromMs;
             this.disks = disks;
             this.ids = IntStream.range(0, disks.size())
                     .mapToObj(voter -> RaftPeerId.valueOf(Integer.toString(voter)))
@@ -132,7 +159,7 @@ class ResignationSimulationTest {
 
         OptionalLong run() {
             for (; nowMs < END_MS; nowMs += TICK_MS) {
-                for (long commitMs = commitMs(); commitMs <= nowMs; commitMs = commitMs()) {
+                for (long commitMs = commitMs(); hasEntry() && commitMs <= nowMs; commitMs = commitMs()) {
                     commitIndex++;
                     appendedMs = commitMs + TICK_MS / 2;
                 }
@@ -140,19 +167,22 @@ class ResignationSimulationTest {
                         .entrySet()
                         .removeIf(trial ->
                                 trial.getValue() <= nowMs && trial.getKey().complete(true));
-                List<RaftPeerId> candidates =
-                        stall.observe(sample(), nowMs, TIMEOUT_MS).isEmpty()
-                                ? List.of()
-                                : ids.stream()
-                                        .skip(1)
-                                        .filter(id -> !disk(id).equals(DOWN))
-                                        .toList();
-                if (!search.poll(candidates, stall.stalledMs(), nowMs, TIMEOUT_MS)
-                        .isEmpty()) {
+                List<RaftPeerId> voters = ids.stream()
+                        .skip(1)
+                        .filter(id -> !disk(id).equals(DOWN))
+                        .toList();
+                writes.given();
+                if (resignation
+                        .observe(sample(), UNPROBED, voters, nowMs, TIMEOUT_MS)
+                        .isPresent()) {
                     return OptionalLong.of(nowMs);
                 }
             }
             return OptionalLong.empty();
+        }
+
+        private boolean hasEntry() {
+            return appendedMs < rejectsFromMs;
         }
 
         private Disk disk(RaftPeerId id) {
@@ -186,7 +216,14 @@ class ResignationSimulationTest {
         private CommitStall.Sample sample() {
             long next = commitIndex + 1;
             return new CommitStall.Sample(
-                    ids.get(0), true, members, commitIndex, next, syncedIndex(disks.get(0)), next, this::status);
+                    ids.get(0),
+                    CommitStall.Role.READY_LEADER,
+                    members,
+                    commitIndex,
+                    next,
+                    syncedIndex(disks.get(0)),
+                    hasEntry() ? next : commitIndex,
+                    this::status);
         }
 
         private FollowerStatus status(RaftPeerId id) {

@@ -98,13 +98,19 @@ public final class TrialElections {
     CompletableFuture<Boolean> stand(RequestVoteRequestProto request) throws IOException {
         RaftServer.Division division = server.askedAsVoter(request.getServerRequest());
         RaftConfiguration list = division.getRaftConf();
-        if (!isAvailable(division) || !Candidacy.isVoter(list, division.getId())) {
+        if (!isAvailable(division) || !Candidacy.isVoter(list, division.getId()) || isApplying(division)) {
             return CompletableFuture.completedFuture(false);
         }
         RaftPeerId leader = RaftPeerId.valueOf(request.getServerRequest().getRequestorId());
         Set<RaftPeerId> others = new HashSet<>(Quorum.voters(list));
         others.removeAll(List.of(leader, division.getId()));
         return new Trial(division, list, others).start().thenCombine(diskCheck.get(), Boolean::logicalAnd);
+    }
+
+    /** A member that is still applying committed entries cannot lead yet. The leader may be busy with the same ones. */
+    private static boolean isApplying(RaftServer.Division division) {
+        return division.getStateMachine().getLastAppliedTermIndex().getIndex()
+                < division.getRaftLog().getLastCommittedIndex();
     }
 
     /**

@@ -179,7 +179,11 @@ public final class ProposalBatcher {
         boolean schedule;
         boolean isSmall;
         synchronized (this) {
-            if (log == null || !queue.hasCapacityFor(commands)) {
+            if (log == null) {
+                return false;
+            }
+            log.expectWrite();
+            if (!queue.hasCapacityFor(commands)) {
                 return false;
             }
             ZnodeTree tree = gate.tree();

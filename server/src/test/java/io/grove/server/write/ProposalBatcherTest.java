@@ -56,6 +56,17 @@ class ProposalBatcherTest {
     }
 
     @Test
+    void theLogExpectsACommandThatNeverReachesIt() {
+        batcher.lead(log);
+        log.bug = new IllegalStateException("a bug");
+
+        submit(1);
+
+        assertThat(log.batches).isEmpty();
+        assertThat(log.expectedWrites).isOne();
+    }
+
+    @Test
     void commandsDoNotWaitForEachOtherWhenMembersAreApart() {
         batcher.lead(log);
         submit(1);
@@ -403,6 +414,7 @@ class ProposalBatcherTest {
         final List<Batch> batches = new ArrayList<>();
         final List<CompletableFuture<Void>> futures = new ArrayList<>();
         RuntimeException bug;
+        int expectedWrites;
 
         List<List<Long>> numbers() {
             return batches.stream()
@@ -415,6 +427,11 @@ class ProposalBatcherTest {
         void complete(int batch) {
             futures.get(batch).complete(null);
             time.advance(1);
+        }
+
+        @Override
+        public void expectWrite() {
+            expectedWrites++;
         }
 
         @Override

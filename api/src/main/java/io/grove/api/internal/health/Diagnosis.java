@@ -162,7 +162,10 @@ public final class Diagnosis {
     /** Why the ensemble is unavailable; empty when it is available. */
     public Optional<Finding> outage() {
         return unavailability()
-                .map(sentence -> new Finding("GroveNoLeader", Severity.OUTAGE, sentence, outageRemedy()));
+                .map(sentence -> new Finding("GroveNoLeader", Severity.OUTAGE, sentence, outageRemedy()))
+                .or(() -> responses.values().stream()
+                        .flatMap(MemberRules::commitStall)
+                        .findFirst());
     }
 
     private Next outageRemedy() {

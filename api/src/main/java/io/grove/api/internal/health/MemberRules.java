@@ -56,6 +56,17 @@ final class MemberRules {
         return rules.findings.stream();
     }
 
+    /** The outage that a leader reports when it commits no writes. */
+    static Stream<Finding> commitStall(GetStatusResponse status) {
+        if (!status.getHealth().hasCommitStalled()) {
+            return Stream.empty();
+        }
+        String id = status.getHeader().getMember();
+        String sentence = "the leader " + id + " has committed none of its writes for "
+                + text(status.getHealth().getCommitStalled());
+        return Stream.of(new Finding("GroveCommitStalled", Severity.OUTAGE, sentence, Next.log(id)));
+    }
+
     private void add(String name, String sentence, Next next) {
         findings.add(new Finding(name, Severity.WARNING, id + " " + sentence, next));
     }

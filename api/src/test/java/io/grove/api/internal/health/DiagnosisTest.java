@@ -32,6 +32,21 @@ class DiagnosisTest {
     }
 
     @Test
+    void aLeaderThatCommitsNoWritesIsAnOutage() {
+        respond("m1", "m2", "m3");
+        responses
+                .values()
+                .iterator()
+                .next()
+                .getHealthBuilder()
+                .getCommitStalledBuilder()
+                .setSeconds(12);
+
+        assertThat(found()).containsExactly("outage GroveCommitStalled");
+        assertThat(outage()).contains("the leader m1 has committed none of its writes for 12 s");
+    }
+
+    @Test
     void aMemberIsGone() {
         respond("m1", "m3");
 

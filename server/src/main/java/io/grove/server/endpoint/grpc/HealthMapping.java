@@ -38,6 +38,10 @@ final class HealthMapping {
         if (stalledSeconds > 0) {
             health.setDiskStalled(FieldMapping.duration(Math.round(stalledSeconds * 1_000)));
         }
+        double uncommittedSeconds = recent.gauge("grove.raft.commit.stalled.seconds", 0);
+        if (uncommittedSeconds > recent.gauge("grove.raft.progress.bound.seconds", 0)) {
+            health.setCommitStalled(FieldMapping.duration(Math.round(uncommittedSeconds * 1_000)));
+        }
         double freeBytes = recent.gauge("grove.disk.free.bytes", -1);
         if (freeBytes >= 0) {
             health.setDiskFreeBytes((long) freeBytes);
