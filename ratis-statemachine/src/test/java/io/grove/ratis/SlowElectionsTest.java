@@ -180,6 +180,18 @@ class SlowElectionsTest {
         assertWritesResume();
     }
 
+    /** RB-20: No other member sends a request that could end the candidacy. */
+    @Test
+    void aSoleVoterWhoseVoteCouldNotBeWrittenStandsAgain() throws Exception {
+        start(1);
+        files.get(leader).failNextWrite();
+
+        leader.node.stepDown().get();
+
+        await().atMost(TestGroup.LIMIT).until(() -> files.get(leader).writes() > 0);
+        assertWritesResume();
+    }
+
     /** RB-09: A late write of the election thread would replace the later term, which this member has acknowledged. */
     @Test
     void aStalledCandidateDoesNotOverwriteALaterTerm() throws Exception {

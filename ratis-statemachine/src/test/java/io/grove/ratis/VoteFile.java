@@ -63,6 +63,7 @@ final class VoteFile implements RaftStorageMetadataFile, AutoCloseable {
         slow(Long.MAX_VALUE);
     }
 
+    /** Fails the next write, and leaves its temporary file behind, as a volume that has become read-only does. */
     void failNextWrite() {
         failingWrites.set(1);
     }
@@ -92,12 +93,13 @@ final class VoteFile implements RaftStorageMetadataFile, AutoCloseable {
         boolean isDelayed = delayedWrites.getAndDecrement() > 0;
         writes.incrementAndGet();
         if (fails) {
-            throw new IOException("Too many open files");
+            createTemporaryFile();
+            throw new IOException("Read-only file system");
         }
         if (isDelayed) {
             // A real write is slow while it syncs its temporary file.
             if (!isFrozen) {
-                Files.write(file.resolveSibling("raft-meta.tmp"), new byte[0]);
+                createTemporaryFile();
             }
             try {
                 var _ = released.await(delayMs, TimeUnit.MILLISECONDS);
@@ -106,6 +108,10 @@ final class VoteFile implements RaftStorageMetadataFile, AutoCloseable {
             }
         }
         real.persist(metadata);
+    }
+
+    private void createTemporaryFile() throws IOException {
+        Files.write(file.resolveSibling("raft-meta.tmp"), new byte[0]);
     }
 
     /** Ends all delays. */

@@ -21,6 +21,9 @@ import org.apache.ratis.util.LifeCycle;
  * <p>Only a member that may stand has a timer. When a listener becomes a voter, Ratis would otherwise wait under its
  * lock for the timer's thread, which may wait for the same lock (RB-32).
  *
+ * <p>Ratis's election thread exits if it cannot write the vote, and the member would stay a candidate forever (RB-20).
+ * A candidate without that thread therefore becomes a follower, whose timer begins the next candidacy.
+ *
  * <p>Thread-safe.
  */
 public final class Candidacy {
@@ -35,7 +38,7 @@ public final class Candidacy {
         this.isJoining = isJoining;
     }
 
-    /** Adapts a started member to its newest member list. Takes the division's lock only if something must change. */
+    /** Corrects the role and timer of a started member. Takes the division's lock only if something must change. */
     public void update() {
         if (isUpToDate()) {
             return;
@@ -46,6 +49,9 @@ public final class Candidacy {
             }
             correctList();
             state.finishStart();
+            if (hasFailed()) {
+                var _ = state.endCandidacy();
+            }
             if (!isFollowing(division)) {
                 return;
             }
@@ -67,7 +73,13 @@ public final class Candidacy {
         return list.getPreviousPeers(RaftPeerRole.LISTENER).isEmpty()
                 && !isLeaving(list, division.getId())
                 && info.getLifeCycleState() != LifeCycle.State.STARTING
+                && !hasFailed()
                 && (!isFollowing(division) || (info.getCurrentRole() == role() && state.hasTimer() == mayStand()));
+    }
+
+    /** Without the division's lock, this is also true of a candidacy that is just beginning or ending. */
+    private boolean hasFailed() {
+        return division.getInfo().isCandidate() && !state.hasElectionThread();
     }
 
     /** Whether the member neither leads nor stands for election. */

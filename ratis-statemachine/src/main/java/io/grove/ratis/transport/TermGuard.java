@@ -4,7 +4,6 @@ import io.grove.file.Fsync;
 import io.grove.ratis.inside.ElectionState;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.nio.file.Files;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -164,32 +163,8 @@ final class TermGuard {
     /** Whether this member is waiting for its disk to store a term or vote. */
     boolean isStoring(RaftServer.Division division) throws IOException {
         return syncs.get() > 0
-                || isUnwrittenCandidate(division)
-                || (!isWritten(division) && (changes.get() > 0 || !electionThreads.isDone()));
-    }
-
-    /**
-     * Ends a candidacy whose vote could not be written. Ratis's election thread exits then, and the member would stay a
-     * candidate forever (RB-20). While that thread runs, the vote is only not written yet.
-     */
-    void endFailedCandidacy(RaftServer.Division division) throws IOException {
-        // A write in progress may hold the division's lock, and a pre-vote must not wait for it.
-        if (!isUnwrittenCandidate(division) || hasTemporaryFile(division)) {
-            return;
-        }
-        synchronized (division) {
-            if (isUnwrittenCandidate(division) && !new ElectionState(division).hasElectionThread()) {
-                var _ = endCandidacy(division);
-            }
-        }
-    }
-
-    private static boolean isUnwrittenCandidate(RaftServer.Division division) throws IOException {
-        return division.getInfo().isCandidate() && !isWritten(division);
-    }
-
-    private static boolean hasTemporaryFile(RaftServer.Division division) {
-        return Files.exists(LogCut.directoryOf(division).resolve("raft-meta.tmp"));
+                || (!isWritten(division)
+                        && (division.getInfo().isCandidate() || changes.get() > 0 || !electionThreads.isDone()));
     }
 
     private static boolean isWritten(RaftServer.Division division) throws IOException {

@@ -79,7 +79,6 @@ final class Voter {
     private RequestVoteReplyProto preVote(
             RaftServer.Division division, Candidacy candidacy, RaftPeerId candidate, RequestVoteRequestProto request)
             throws IOException {
-        terms.endFailedCandidacy(division);
         if (votesInProgress.get() > 0
                 || terms.isStoring(division)
                 || awaitsOtherThan(candidate)
