@@ -12,8 +12,11 @@ import io.grove.ratis.transport.SocketRpcType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
@@ -25,6 +28,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests installing a snapshot that overlaps the log, and an installation that fails. */
 @Tag("ensemble")
@@ -77,6 +82,42 @@ class InstallGapTest {
                     .untilAsserted(() -> assertThat(peers.state.zxid()).isEqualTo(6));
             assertThat(peers.division.getRaftLog().getNextIndex()).isEqualTo(10);
         }
+    }
+
+    /**
+     * RB-52: Ratis would drop the queued work of its log writer. An entry of the same term would never be answered, and
+     * an entry of a new term, which needs a new log file, would make Ratis shut down.
+     */
+    @ParameterizedTest
+    @ValueSource(longs = {TERM - 1, TERM})
+    void aSnapshotWaitsUntilEarlierEntriesAreWritten(long firstTerm) throws Exception {
+        try (PlayedPeers peers = new PlayedPeers(directory.resolve("n1"), new SocketRpcType());
+                LogStalls stalls = new LogStalls(peers.division);
+                PeerLine leader = new PeerLine(peers.port)) {
+            LogStalls.Stall sync = stalls.nextSync();
+            var _ = peers.send(peers.append(N2, firstTerm, null, 2));
+            sync.awaitBegun();
+            Future<?> queued = peers.send(peers.append(N2, TERM, TermIndex.valueOf(firstTerm, 1), 4));
+            await().atMost(TestGroup.LIMIT)
+                    .until(() -> peers.division.getRaftLog().getNextIndex() == 4);
+            TermIndex last = TermIndex.valueOf(TERM, 100);
+            InstallSnapshotRequestProto request = peers.install(N2, TERM, "a", last, snapshot(last));
+
+            Future<InstallSnapshotReplyProto> installed = PlayedPeers.inBackground(() -> leader.install(request));
+            await().atMost(TestGroup.LIMIT).until(() -> installed.isDone() || isWaitingForTheDisk());
+            sync.end();
+
+            assertThat(installed.get().getResult()).isEqualTo(InstallSnapshotResult.SUCCESS);
+            assertThat(leader.append(peers.append(N2, TERM, last, 102)).getResult())
+                    .isEqualTo(AppendResult.SUCCESS);
+            assertThat(queued).succeedsWithin(TestGroup.LIMIT);
+        }
+    }
+
+    private static boolean isWaitingForTheDisk() {
+        return Thread.getAllStackTraces().values().stream()
+                .flatMap(Arrays::stream)
+                .anyMatch(frame -> frame.getMethodName().equals("awaitLogWritten"));
     }
 
     /**

@@ -11,6 +11,7 @@ import io.grove.ratis.directory.HistoryFiles;
 import io.grove.ratis.directory.RatisSettings;
 import io.grove.ratis.inside.LogWriterEnd;
 import io.grove.ratis.transport.Incarnations;
+import io.grove.ratis.transport.PeerLine;
 import io.grove.replication.AppliedListener;
 import io.grove.replication.FixedSelf;
 import io.grove.replication.Member;
@@ -33,6 +34,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.FileChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -149,6 +151,15 @@ final class PlayedPeers implements AppliedListener, AutoCloseable {
         FutureTask<T> result = new FutureTask<>(call);
         new Thread(result).start();
         return result;
+    }
+
+    /** Sends the request on a connection of its own, without waiting for the reply. */
+    Future<AppendEntriesReplyProto> send(AppendEntriesRequestProto request) {
+        return inBackground(() -> {
+            try (PeerLine line = new PeerLine(port)) {
+                return line.append(request);
+            }
+        });
     }
 
     @Override

@@ -2,13 +2,11 @@ package io.grove.ratis;
 
 import static io.grove.ratis.PlayedPeers.N2;
 import static io.grove.ratis.PlayedPeers.N3;
-import static io.grove.ratis.PlayedPeers.inBackground;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.grove.ratis.transport.LogCut;
-import io.grove.ratis.transport.PeerLine;
 import io.grove.ratis.transport.SocketRpcType;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +43,7 @@ class TruncationGapTest {
         peers = new PlayedPeers(directory, new SocketRpcType());
         stalls = new LogStalls(peers.division);
         log = peers.division.getRaftLog();
-        assertThat(send(peers.append(N2, 1, null, 10)).get().getResult()).isEqualTo(AppendResult.SUCCESS);
+        assertThat(peers.send(peers.append(N2, 1, null, 10)).get().getResult()).isEqualTo(AppendResult.SUCCESS);
     }
 
     @AfterEach
@@ -61,7 +59,7 @@ class TruncationGapTest {
         truncation.awaitBegun();
         awaitInLog(1);
 
-        truncation.awaitAnsweredOrBlocked(send(peers.append(N3, 2, TermIndex.valueOf(2, 1), 0).toBuilder()
+        truncation.awaitAnsweredOrBlocked(peers.send(peers.append(N3, 2, TermIndex.valueOf(2, 1), 0).toBuilder()
                 .setLeaderCommit(1)
                 .build()));
 
@@ -111,7 +109,7 @@ class TruncationGapTest {
     void aFailedDeletionOfAWholeFileStopsTheMember() throws Exception {
         Path current = obstructDeletion();
 
-        Future<AppendEntriesReplyProto> replacing = send(peers.append(N3, 2, null, 1));
+        Future<AppendEntriesReplyProto> replacing = peers.send(peers.append(N3, 2, null, 1));
 
         assertThat(replacing).failsWithin(TestGroup.LIMIT);
         await().atMost(TestGroup.LIMIT).until(() -> !peers.failures.isEmpty());
@@ -126,10 +124,10 @@ class TruncationGapTest {
     void nothingIsAcknowledgedBetweenAFailedTruncationAndTheExit() throws Exception {
         obstructDeletion();
         AppendEntriesRequestProto request = peers.append(N3, 2, null, 1);
-        assertThat(send(request)).failsWithin(TestGroup.LIMIT);
+        assertThat(peers.send(request)).failsWithin(TestGroup.LIMIT);
 
-        Future<AppendEntriesReplyProto> retry = send(request);
-        Future<AppendEntriesReplyProto> heartbeat = send(peers.append(N3, 2, TermIndex.valueOf(2, 0), 0));
+        Future<AppendEntriesReplyProto> retry = peers.send(request);
+        Future<AppendEntriesReplyProto> heartbeat = peers.send(peers.append(N3, 2, TermIndex.valueOf(2, 0), 0));
 
         assertThatThrownBy(retry::get).hasMessageContaining("could not be truncated");
         assertThatThrownBy(heartbeat::get).hasMessageContaining("could not be truncated");
@@ -147,15 +145,7 @@ class TruncationGapTest {
 
     /** Sends the entry of term 2 that follows {@code previous}. */
     private Future<AppendEntriesReplyProto> append(TermIndex previous) {
-        return send(peers.append(N3, 2, previous, previous.getIndex() + 2));
-    }
-
-    private Future<AppendEntriesReplyProto> send(AppendEntriesRequestProto request) {
-        return inBackground(() -> {
-            try (PeerLine line = new PeerLine(peers.port)) {
-                return line.append(request);
-            }
-        });
+        return peers.send(peers.append(N3, 2, previous, previous.getIndex() + 2));
     }
 
     private void awaitInLog(long index) {

@@ -3,7 +3,9 @@ package io.grove.ratis.transport;
 import io.grove.ratis.inside.ElectionState;
 import java.io.File;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
@@ -17,8 +19,10 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.RaftServerProtocol;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.FileUtils;
 import org.apache.ratis.util.LifeCycle;
+import org.apache.ratis.util.TimeDuration;
 
 /**
  * Receives the leader's snapshot in chunks, and installs it in one step under the division's lock. A snapshot whose
@@ -28,6 +32,9 @@ import org.apache.ratis.util.LifeCycle;
 final class SnapshotReceiver {
     /** Prefix of the directories in which Ratis collects the chunks. */
     private static final String PART = "snapshot-";
+
+    /** Ratis does not signal that its log writer is idle, so a wait checks for that at this interval. */
+    private static final TimeDuration POLL = TimeDuration.valueOf(10, TimeUnit.MILLISECONDS);
 
     private final RaftServer server;
     private final Function<RaftServer.Division, Candidacy> candidacies;
@@ -103,6 +110,7 @@ final class SnapshotReceiver {
     private InstallSnapshotReplyProto installWithList(RaftServer.Division division, InstallSnapshotRequestProto request)
             throws IOException {
         requireNotLoading(division);
+        awaitLogWritten(division);
         SnapshotPartner partner = (SnapshotPartner) division.getStateMachine();
         try {
             Optional<LogEntryProto> list = SnapshotList.prepare(division, request, truncationFailure);
@@ -117,6 +125,26 @@ final class SnapshotReceiver {
         } catch (IOException | RuntimeException e) {
             partner.resume();
             throw e;
+        }
+    }
+
+    /**
+     * Waits until all entries are on disk, because an installation drops the log writer's queue, and changes its
+     * position in the middle of a write (RB-52). The division's lock keeps new entries out.
+     */
+    private static void awaitLogWritten(RaftServer.Division division) throws IOException {
+        RaftLog log = division.getRaftLog();
+        TermIndex last = log.getLastEntryTermIndex();
+        while (last != null && log.getFlushIndex() < last.getIndex()) {
+            if (!division.getInfo().isAlive()) {
+                throw new IOException("the member stopped before entry " + last.getIndex() + " was on the disk");
+            }
+            try {
+                POLL.sleep();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException("the snapshot was not installed");
+            }
         }
     }
 
