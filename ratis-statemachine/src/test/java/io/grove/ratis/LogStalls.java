@@ -2,6 +2,7 @@ package io.grove.ratis;
 
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.reflect.Field;
@@ -74,6 +75,11 @@ final class LogStalls implements AutoCloseable {
 
         void end() {
             ended.complete(null);
+        }
+
+        /** Ends a stalled sync or truncation with an I/O error. */
+        void fail() {
+            ended.completeExceptionally(new IOException("Input/output error"));
         }
     }
 

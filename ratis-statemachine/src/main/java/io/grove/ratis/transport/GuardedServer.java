@@ -201,7 +201,8 @@ final class GuardedServer
             if (term != request.getLeaderTerm()) {
                 return notLeader(reply, term);
             }
-            // After a truncation, Ratis treats entries as synced up to the previous end of the log (RB-04).
+            // Ratis reports success for unsynced entries: for resent ones whose write has failed (RB-03), for entry 0,
+            // and after a truncation for all entries up to the previous end of the log (RB-04).
             if (request.getEntriesCount() > 0 && division.getRaftLog().getFlushIndex() < reply.getMatchIndex()) {
                 throw new IOException("entry " + reply.getMatchIndex() + " is not on the disk yet");
             }

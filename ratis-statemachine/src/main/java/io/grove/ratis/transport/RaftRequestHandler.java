@@ -8,7 +8,6 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import org.apache.ratis.server.protocol.RaftServerProtocol;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
@@ -23,7 +22,7 @@ final class RaftRequestHandler implements CallServer.RequestHandler {
     private final Runnable appendReceived;
     private final Confirmation confirmation;
 
-    /** Completes when all earlier appends are on the disk. */
+    /** Completes normally when all earlier appends have ended, even if they failed. */
     private CompletableFuture<?> appended = CompletableFuture.completedFuture(null);
 
     private final SnapshotChunks chunks = new SnapshotChunks();
@@ -79,15 +78,15 @@ final class RaftRequestHandler implements CallServer.RequestHandler {
     /**
      * Appends entries. When a leader resends entries that Ratis already has in memory, Ratis acknowledges them
      * immediately, although they may not be synced yet (RB-03). So each reply waits for all earlier appends.
+     *
+     * <p>A failed append does not fail later ones, because Ratis can fail a reply although its log is intact (RB-53).
+     * If the log has failed, the {@link Confirmation} finds that the entries are not synced.
      */
     private synchronized CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request)
             throws IOException {
         CompletableFuture<AppendEntriesReplyProto> own = asynchronous.appendEntriesAsync(request);
         CompletableFuture<AppendEntriesReplyProto> response = own.thenCombine(appended, (reply, before) -> reply);
-        // An immediate failure is a rejection. A later failure means that the log has failed, and with it the member.
-        if (!own.isCompletedExceptionally()) {
-            appended = response;
-        }
+        appended = response.exceptionally(_ -> null);
         return response;
     }
 
@@ -98,11 +97,6 @@ final class RaftRequestHandler implements CallServer.RequestHandler {
         }
         InstallSnapshotReplyProto reply = server.installSnapshot(request);
         chunks.installed(reply);
-        if (request.getSnapshotChunk().getDone() && reply.getResult() == InstallSnapshotResult.SUCCESS) {
-            // Appends that were not on the disk are dropped with the log that the snapshot replaces, and never
-            // complete.
-            appended = CompletableFuture.completedFuture(null);
-        }
         return reply;
     }
 }

@@ -37,7 +37,6 @@ class RaftRequestHandlerTest {
     private static final class FakeRatis implements RaftServerProtocol, RaftServerAsynchronousProtocol {
         final Queue<CompletableFuture<AppendEntriesReplyProto>> appends = new ArrayDeque<>();
         final List<SnapshotChunkProto> parts = new ArrayList<>();
-        InstallSnapshotResult installed = InstallSnapshotResult.SUCCESS;
         boolean isDiskFull;
 
         @Override
@@ -51,7 +50,9 @@ class RaftRequestHandlerTest {
                 throw new IOException("disk full");
             }
             parts.add(request.getSnapshotChunk());
-            return InstallSnapshotReplyProto.newBuilder().setResult(installed).build();
+            return InstallSnapshotReplyProto.newBuilder()
+                    .setResult(InstallSnapshotResult.SUCCESS)
+                    .build();
         }
 
         @Override
@@ -114,13 +115,14 @@ class RaftRequestHandlerTest {
         assertThat(again).isCompleted();
     }
 
+    /** RB-53: Ratis can fail a reply although it has written the entries. */
     @Test
-    void resentEntriesAreNotAcknowledgedAfterDiskFailure() throws IOException {
-        CompletableFuture<AppendEntriesReplyProto> disk = new CompletableFuture<>();
-        CompletableFuture<?> first = append(entries(), disk);
-        disk.completeExceptionally(new IOException("broken"));
+    void aFailedReplyDoesNotFailLaterAppends() throws IOException {
+        CompletableFuture<AppendEntriesReplyProto> reply = new CompletableFuture<>();
+        CompletableFuture<?> first = append(entries(), reply);
+        reply.completeExceptionally(new IllegalStateException("the commit index has decreased"));
         assertThat(first).isCompletedExceptionally();
-        assertThat(append(entries(), yes())).isCompletedExceptionally();
+        assertThat(append(entries(), yes())).isCompleted();
     }
 
     @Test
@@ -136,25 +138,6 @@ class RaftRequestHandlerTest {
         assertThat(append(AppendEntriesRequestProto.getDefaultInstance(), yes()))
                 .isCompleted();
         assertThat(stalled).isNotDone();
-    }
-
-    @Test
-    void aSnapshotEndsTheWaitForTheLogThatItReplaces() throws IOException {
-        CompletableFuture<?> dropped = append(entries(), new CompletableFuture<>());
-        part("a", 0, false);
-        assertThat(append(entries(), yes())).isNotDone();
-        part("a", 1, true);
-        assertThat(append(entries(), yes())).isCompleted();
-        assertThat(dropped).isNotDone();
-    }
-
-    @Test
-    void aSnapshotThatIsNotInstalledEndsNoWait() throws IOException {
-        CompletableFuture<?> first = append(entries(), new CompletableFuture<>());
-        ratis.installed = InstallSnapshotResult.ALREADY_INSTALLED;
-        part("a", 0, true);
-        assertThat(append(entries(), yes())).isNotDone();
-        assertThat(first).isNotDone();
     }
 
     /** RB-23: Ratis would reject such a chunk, and leave the follower without an election timer. */
