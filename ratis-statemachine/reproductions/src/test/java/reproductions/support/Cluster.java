@@ -117,7 +117,7 @@ public final class Cluster implements AutoCloseable {
         Scenario.holdsWithin(CLOSE_TIMEOUT, () -> stops.stream().allMatch(CompletableFuture::isDone));
     }
 
-    private CompletableFuture<Void> stopAsync(String id) {
+    public CompletableFuture<Void> stopAsync(String id) {
         RaftServer raft = network.servers.remove(id);
         return Scenario.inBackground(() -> {
             raft.close();

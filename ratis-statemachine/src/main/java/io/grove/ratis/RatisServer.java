@@ -126,12 +126,16 @@ final class RatisServer implements AutoCloseable {
                         reply.getException() == null ? new IOException("no reason given") : reply.getException());
     }
 
-    /**
-     * Closes with a time limit, because Ratis waits up to a day for its threads, and one of them may have caused the
-     * failure.
-     */
     @Override
     public void close() {
+        close(CLOSE_MS);
+    }
+
+    /**
+     * Closes with a time limit, because Ratis waits up to a day for a thread that may have failed, and can wait forever
+     * for its apply thread or its cache eviction (RB-54).
+     */
+    void close(long limitMs) {
         Thread closing = Daemons.create("grove-raft-close-" + self, () -> {
             try {
                 server.close();
@@ -146,12 +150,12 @@ final class RatisServer implements AutoCloseable {
         Timestamp begun = Timestamp.currentTime();
         boolean isHastened = false;
         while (!Daemons.join(closing, CLOSE_STEP_MS)
-                && begun.elapsedTimeMs() < CLOSE_MS
+                && begun.elapsedTimeMs() < limitMs
                 && !Thread.currentThread().isInterrupted()) {
             isHastened = isHastened || writer.interruptIfClosed();
         }
         if (closing.isAlive()) {
-            LOG.warn("event=ratis_close_abandoned after_ms={}", CLOSE_MS);
+            LOG.warn("event=ratis_close_abandoned after_ms={}", limitMs);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.grove.ratis;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.grove.ratis.directory.MemberStanding;
@@ -9,7 +10,9 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.util.CodeInjectionForTesting;
+import org.apache.ratis.util.LifeCycle;
 import org.assertj.core.util.introspection.FieldSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -89,6 +92,27 @@ class CloseTest {
 
             step.assertAwaitedBy(group::close);
             holder.join();
+        }
+    }
+
+    /** RB-54: Ratis can wait forever for one of its own threads. */
+    @Test
+    void waitsForRatisOnlyUntilTheTimeLimit() throws Exception {
+        try (TestGroup group = new TestGroup(directory, 1).start()) {
+            TestMember member = group.awaitLeader();
+            RatisServer server = part(member, "log.server", RatisServer.class);
+            CompletableFuture<Void> released = new CompletableFuture<>();
+            member.stateObserver = _ -> released.join();
+            var _ = member.create("/a");
+            await().atMost(TestGroup.LIMIT).until(() -> member.created.contains("/a"));
+
+            try {
+                assertThat(CompletableFuture.runAsync(() -> server.close(100))).succeedsWithin(TestGroup.LIMIT);
+            } finally {
+                released.complete(null);
+            }
+            await().atMost(TestGroup.LIMIT)
+                    .until(() -> server.division().getRaftServer().getLifeCycleState() == LifeCycle.State.CLOSED);
         }
     }
 
