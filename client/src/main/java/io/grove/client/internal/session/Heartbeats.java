@@ -44,7 +44,7 @@ final class Heartbeats {
 
     /** Whether 1/{@code divisor} of the heartbeat interval has passed. Other frames do not count as heartbeats. */
     boolean isDue(Moment now, int divisor) {
-        return now.nanosSince(lastSent) >= periodNanos() / divisor;
+        return now.nanosSince(lastSent) >= lease.renewalNanos() / divisor;
     }
 
     void sent(Moment now) {
@@ -98,7 +98,7 @@ final class Heartbeats {
         receivedNanos = Math.max(receivedNanos, nowNanos - periodNanos());
     }
 
-    /** Whether nothing has arrived for a whole heartbeat interval. */
+    /** Whether nothing has arrived for a third of the session timeout. */
     boolean isQuiet(long nowNanos) {
         return nowNanos - receivedNanos >= periodNanos();
     }
@@ -144,7 +144,7 @@ final class Heartbeats {
 
     /** The time until the next heartbeat or liveness check can be due. */
     long idleNanos(Moment now) {
-        long least = Math.min(periodNanos() - now.nanosSince(lastSent), nanosToSilence(now.nanos()));
+        long least = Math.min(lease.renewalNanos() - now.nanosSince(lastSent), nanosToSilence(now.nanos()));
         return outOfContactSinceNanos == null ? Math.max(0, least) : 0;
     }
 

@@ -9,12 +9,22 @@ import org.jspecify.annotations.Nullable;
  * partitioned member may send it.
  *
  * <p>Members measure the timeout even while this machine is suspended, so the lease is computed from two clocks. Used
- * on the event loop, except for {@link #remainingNanos}.
+ * on the event loop, except for {@link #remainingNanos} and {@link #guardLocks}.
  */
 final class Lease {
     /** The lease is shorter than the timeout by 1/MARGIN_PARTS, because the leader's clock may run faster. */
     private static final int MARGIN_PARTS = 50;
 
+    /** The number of heartbeats per session timeout. */
+    private static final int RENEWALS = 3;
+
+    /**
+     * The recipes report a lock as lost a fifth of the timeout before the lease ends. These renewals make up for that,
+     * so that a lock still outlasts an outage of almost two thirds of the timeout.
+     */
+    private static final int RENEWALS_FOR_LOCKS = 8;
+
+    private volatile int renewals = RENEWALS;
     private long timeoutNanos;
     private boolean isEnded;
     private volatile @Nullable Certainty certainty;
@@ -51,6 +61,16 @@ final class Lease {
     long remainingNanos(Moment now) {
         Certainty present = certainty;
         return present == null ? 0 : present.nanos - now.nanosSince(present.since);
+    }
+
+    /** Renews the lease more often from now on, because a lock depends on it. May be called from any thread. */
+    void guardLocks() {
+        renewals = RENEWALS_FOR_LOCKS;
+    }
+
+    /** The time between two heartbeats. */
+    long renewalNanos() {
+        return timeoutNanos / renewals;
     }
 
     long timeoutNanos() {

@@ -145,6 +145,11 @@ final class SessionConnection implements StreamAttempt.Owner {
         return lease.remainingNanos(loop.now());
     }
 
+    /** See {@link Lease#guardLocks}. From any thread. */
+    void guardLocks() {
+        lease.guardLocks();
+    }
+
     /** The queue for the application's callbacks. From any thread. */
     CallbackQueue callbackQueue() {
         return callbackQueue;

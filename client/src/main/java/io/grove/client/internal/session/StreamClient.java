@@ -6,6 +6,7 @@ import io.grove.client.Acl;
 import io.grove.client.AclOptions;
 import io.grove.client.ClientConfig;
 import io.grove.client.Committed;
+import io.grove.client.CreateMode;
 import io.grove.client.CreateOptions;
 import io.grove.client.Credential;
 import io.grove.client.DeleteOptions;
@@ -102,9 +103,17 @@ public final class StreamClient extends Reads implements GroveClient {
     @Override
     public CompletableFuture<OperationResult.Created> create(
             String path, byte @Nullable [] data, CreateOptions options) {
+        guardIfContender(options);
         TurnWatch turn = options.turn();
         var watch = turn == null ? null : watches.registerLockWatch(path, turn.listener(), lifetime);
         return call(path, watch, () -> RequestMapping.create(path, data, options, watch), ResponseMapping::created);
+    }
+
+    /** The contenders of all locks and elections are ephemeral sequential znodes. */
+    private void guardIfContender(CreateOptions options) {
+        if (options.mode() == CreateMode.EPHEMERAL_SEQUENTIAL) {
+            connection.guardLocks();
+        }
     }
 
     @Override
@@ -156,6 +165,11 @@ public final class StreamClient extends Reads implements GroveClient {
 
     @Override
     public CompletableFuture<Committed> commit(List<Operation> operations) {
+        for (Operation operation : operations) {
+            if (operation instanceof Operation.Create create) {
+                guardIfContender(create.options());
+            }
+        }
         return call(null, null, () -> RequestMapping.commit(operations), ResponseMapping::committed);
     }
 

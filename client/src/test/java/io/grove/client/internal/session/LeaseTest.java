@@ -115,6 +115,26 @@ class LeaseTest {
     }
 
     @Test
+    void onlyAClientWithLocksRenewsItsLeaseMoreOften() {
+        TestClient test = new TestClient(1).connected();
+        assertThat(shortestLeaseMs(test)).isLessThan(TestClient.TIMEOUT_MS * 2 / 3);
+
+        test.await(test.client.create("/lock-", null, CreateOptions.ephemeralSequential()));
+        test.loop.advance(TestClient.TIMEOUT_MS);
+
+        assertThat(shortestLeaseMs(test)).isGreaterThan(TestClient.TIMEOUT_MS * 4 / 5);
+    }
+
+    private static long shortestLeaseMs(TestClient test) {
+        long shortestMs = Long.MAX_VALUE;
+        for (int ms = 0; ms < TestClient.TIMEOUT_MS; ms += 10) {
+            test.loop.advance(10);
+            shortestMs = Math.min(shortestMs, test.client.leaseRemaining().toMillis());
+        }
+        return shortestMs;
+    }
+
+    @Test
     void theLeaseRunsFromWhatTheMemberHasAcknowledged() {
         TestClient test = new TestClient(1).connected();
         test.loop.advance(10_000);
