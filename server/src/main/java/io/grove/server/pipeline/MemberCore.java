@@ -183,6 +183,7 @@ public final class MemberCore {
         } else if (wasLeading) {
             duties.expirer().demote();
         }
+        contact.leaderChanged();
         confirmations.reporter().leaderChanged();
         writes.lanes().resendAll();
     }

@@ -41,6 +41,7 @@ public final class ContactMonitor {
     private @Nullable Long lastArrivalNanos;
     private long firstArrivalNanos;
     private volatile boolean wasLagging;
+    private volatile boolean hasNewLeader;
 
     private volatile @Nullable LongSupplier staleMs;
 
@@ -97,11 +98,17 @@ public final class ContactMonitor {
         if (known == null || reportedNanos - known > 0) {
             confirmedAtNanos = reportedNanos;
         }
-        if (lastArrivalNanos == null || ageMs(lastArrivalNanos) > gapMaxMs) {
+        if (hasNewLeader || lastArrivalNanos == null || ageMs(lastArrivalNanos) > gapMaxMs) {
+            hasNewLeader = false;
             firstArrivalNanos = ticker.nanos();
         }
         lastArrivalNanos = ticker.nanos();
         wasLagging = !isInContact() && ageMs(firstArrivalNanos) > stalenessMaxMs;
+    }
+
+    /** Gives this member new time to catch up, because following another leader takes several syncs. Needs no lock. */
+    public void leaderChanged() {
+        hasNewLeader = true;
     }
 
     /**

@@ -57,6 +57,10 @@ class ContactMonitorTest {
         confirmFor(STALENESS_MAX_MS);
         assertThat(monitor.isLagging(0)).as("an outage restarts the time").isFalse();
 
+        monitor.leaderChanged();
+        confirmFor(STALENESS_MAX_MS);
+        assertThat(monitor.isLagging(0)).as("so does an election").isFalse();
+
         confirmFor(2_000);
         assertThat(monitor.isLagging(0)).isTrue();
 
