@@ -108,10 +108,10 @@ final class CommitStall {
         Cause found = isPending && log.isLeader() ? cause(log, electionTimeoutMs) : null;
         causeSinceMs = isStalled && found == cause ? causeSinceMs : nowMs;
         cause = found;
-        // A stalled disk gets as much time as a silent leader. A network cause need not persist, because a link counts
-        // as blocked only after it has failed twice.
+        // A leader with a stalled disk has a successor after one timeout, like a silent leader. A network cause need
+        // not persist, because a link counts as blocked only after it has failed twice.
         boolean isLate = found == Cause.DISK
-                ? Math.min(stalledMs, nowMs - causeSinceMs) >= electionTimeoutMs
+                ? Math.min(stalledMs, nowMs - causeSinceMs) >= 7 * electionTimeoutMs / 8
                 : stalledMs >= toleratedMs(electionTimeoutMs);
         return isLate ? Optional.ofNullable(found) : Optional.empty();
     }

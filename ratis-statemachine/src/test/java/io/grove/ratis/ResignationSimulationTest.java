@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ResignationSimulationTest {
     private static final int SEEDS = 300;
     private static final long TIMEOUT_MS = 800;
-    private static final long TICK_MS = 200;
+    private static final long TICK_MS = 40;
     private static final long FAULT_MS = 5_000;
     private static final long END_MS = 60_000;
     private static final long NEVER = Integer.MAX_VALUE;
@@ -96,7 +96,7 @@ class ResignationSimulationTest {
 
             assertThat(resignationMs(disks).orElse(NEVER) - own.stallFromMs())
                     .as("seed %d: %s", seed, disks)
-                    .isLessThanOrEqualTo(syncMs == 5 ? TIMEOUT_MS + 3 * TICK_MS : 4 * TIMEOUT_MS + 8L * syncMs);
+                    .isLessThanOrEqualTo(syncMs == 5 ? TIMEOUT_MS + TICK_MS : 4 * TIMEOUT_MS + 8L * syncMs);
         }
     }
 
