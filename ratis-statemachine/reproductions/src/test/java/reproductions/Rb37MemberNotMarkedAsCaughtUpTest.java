@@ -7,19 +7,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.server.RaftServerConfigKeys;
-import org.apache.ratis.server.leader.LeaderState;
-import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import reproductions.support.Call;
 import reproductions.support.Cluster;
-import reproductions.support.Internals;
 import reproductions.support.Members;
 import reproductions.support.PlayedFollowers;
 import reproductions.support.Replies;
@@ -66,7 +61,7 @@ class Rb37MemberNotMarkedAsCaughtUpTest {
             PlayedFollowers.play(cluster, "n2");
             Server n1 = cluster.start("n1");
             n1.elect();
-            restartAppender(n1);
+            n1.failAppender("n2");
 
             CompletableFuture<Void> rejected = new CompletableFuture<>();
             cluster.network().intercept(Call::isAppend, call -> {
@@ -83,14 +78,5 @@ class Rb37MemberNotMarkedAsCaughtUpTest {
                     Scenario.holdsWithin(Duration.ofSeconds(3), () -> !n1.info().isLeader());
             expect(stepsDown, "n1 still leads in term 1, although the voter n2 has replied with term 9");
         }
-    }
-
-    /** Does what {@code LogAppenderDaemon} does when the leader's only appender has thrown an exception. */
-    private static void restartAppender(Server leader) {
-        Object state = ((AtomicReference<?>) Internals.get(leader.division(), "role", "leaderState")).get();
-        Stream<?> appenders = (Stream<?>) Internals.call(state, "getLogAppenders");
-        LogAppender appender = (LogAppender) appenders.findFirst().orElseThrow();
-        Scenario.await(appender.stopAsync());
-        ((LeaderState) state).restart(appender);
     }
 }

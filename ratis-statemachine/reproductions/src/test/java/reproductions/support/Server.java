@@ -2,18 +2,24 @@ package reproductions.support;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.raftlog.RaftLog;
 
 /** A real Ratis server from its start until it stops. Tests send it {@link Requests} through {@link #raft()}. */
@@ -75,6 +81,31 @@ public record Server(RaftServer raft, RaftServer.Division division, TextStateMac
                         .setServersInNewConf(members.voters())
                         .setListenersInNewConf(members.listeners())
                         .build()));
+    }
+
+    public CompletableFuture<RaftClientReply> transferLeadershipAsync(String successor, Duration timeout)
+            throws IOException {
+        return raft.transferLeadershipAsync(new TransferLeadershipRequest(
+                CLIENT,
+                raft.getId(),
+                Cluster.GROUP_ID,
+                CALL_ID.incrementAndGet(),
+                RaftPeerId.valueOf(successor),
+                timeout.toMillis()));
+    }
+
+    /** Returns this leader's log appender for a follower, if it has one. */
+    public Optional<LogAppender> appender(String follower) {
+        Object state = ((AtomicReference<?>) Internals.get(division, "role", "leaderState")).get();
+        Optional<?> appender = (Optional<?>) Internals.call(state, "getLogAppender", RaftPeerId.valueOf(follower));
+        return appender.map(LogAppender.class::cast);
+    }
+
+    /** Does what {@code LogAppenderDaemon} does when this leader's appender has thrown an exception. */
+    public void failAppender(String follower) {
+        LogAppender appender = appender(follower).orElseThrow();
+        Scenario.await(appender.stopAsync());
+        appender.getLeaderState().restart(appender);
     }
 
     /** Takes a snapshot of all applied entries, and returns its last index. */

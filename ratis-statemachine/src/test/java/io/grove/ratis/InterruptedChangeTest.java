@@ -282,6 +282,23 @@ class InterruptedChangeTest {
         group.awaitEqual(2);
     }
 
+    /** RB-46: Ratis would add the member without an appender, so that it never receives the log. */
+    @Test
+    void aJoiningMemberCatchesUpAfterItsAppenderHasFailed() throws Exception {
+        start(1);
+        Member joiner = group.join("n2").settings.selfMember();
+        group.kill("n2");
+        TestMember leader = group.awaitLeader();
+        Membership now = leader.node.membership();
+        var addition = leader.node.change(now, new Membership(0, true, now.voters(), List.of(joiner)));
+
+        Appenders.failOnce(leader.division(), RaftPeerId.valueOf("n2"));
+        group.join("n2");
+
+        assertThat(addition).succeedsWithin(TestGroup.LIMIT);
+        write("/b", 2);
+    }
+
     /** Covers RB-34 and RB-36. */
     @Test
     void unsafeChangesAreRejected() throws Exception {

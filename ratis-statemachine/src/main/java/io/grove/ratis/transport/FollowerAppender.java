@@ -217,8 +217,15 @@ final class FollowerAppender extends LogAppenderBase {
         majority.rounds().add(getFollowerId(), roundBeats);
         try {
             while (isRunning()) {
-                proceed();
-                getLeaderState().checkHealth(getFollower());
+                try {
+                    proceed();
+                    getLeaderState().checkHealth(getFollower());
+                } catch (RuntimeException | Error e) {
+                    if (isListed() || !isRunning()) {
+                        throw e;
+                    }
+                    recover(e);
+                }
             }
         } finally {
             followers.remove(getFollowerId(), progress);
@@ -231,14 +238,29 @@ final class FollowerAppender extends LogAppenderBase {
     }
 
     /**
+     * Starts over after an unexpected failure. Ratis replaces a failed appender only for a listed member. It would add
+     * a member that is still catching up, and send it nothing for the rest of the term (RB-46).
+     */
+    private void recover(Throwable failure) throws InterruptedException {
+        disconnect();
+        catchUp.releaseLog();
+        if (progress.failed() == 1) {
+            LOG.error("event=appender_failed peer={}", getFollowerId(), failure);
+        }
+        RETRY.sleep();
+    }
+
+    /**
      * Whether the follower has been removed. A leader that is elected during a removal keeps the removed member as a
      * follower (RB-35). That member could get the only log that can win, with a list in which it cannot be a candidate;
      * and its id could not be added again in this term.
      */
     private boolean isRemoved() {
-        return !getLeaderState().isFollowerBootstrapping(getFollower())
-                && getServer().getRaftConf().getPeer(getFollowerId(), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)
-                        == null;
+        return !getLeaderState().isFollowerBootstrapping(getFollower()) && !isListed();
+    }
+
+    private boolean isListed() {
+        return getServer().getRaftConf().getPeer(getFollowerId(), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER) != null;
     }
 
     private void proceed() throws InterruptedException {
