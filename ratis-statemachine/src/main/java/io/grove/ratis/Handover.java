@@ -5,7 +5,10 @@ import io.grove.ratis.directory.RatisSettings;
 import io.grove.ratis.transport.Standby;
 import io.grove.replication.MemberId;
 import io.grove.replication.Membership;
+import io.grove.replication.MembershipException;
+import io.grove.replication.MembershipException.Reason;
 import io.grove.replication.Progress;
+import io.grove.thread.Daemons;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -14,25 +17,30 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.Timestamp;
+import org.apache.ratis.util.function.CheckedConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Transfers leadership to the best successor. Ratis rejects writes from the transfer request until the successor leads
- * or the transfer times out, so the voters are queried and connected beforehand; see {@link Standby}. Thread-safe.
+ * Begins each {@link LeadershipTransfer}, to a given voter or to the best successor. The voters are queried and
+ * connected beforehand, while writes continue; see {@link Standby}. Thread-safe.
  */
 final class Handover {
     private static final Logger LOG = LoggerFactory.getLogger(Handover.class);
 
+    private final LeadershipTransfer.Leader leader;
     private final RaftServer.Division division;
     private final RatisMembership membership;
     private final RatisSettings.Timing timing;
+    private final AtomicLong transfers = new AtomicLong();
 
-    Handover(RaftServer.Division division, RatisMembership membership, RatisSettings.Timing timing) {
-        this.division = division;
+    Handover(LeadershipTransfer.Leader leader, RatisMembership membership, RatisSettings.Timing timing) {
+        this.leader = leader;
+        this.division = leader.division();
         this.membership = membership;
         this.timing = timing;
     }
@@ -46,22 +54,77 @@ final class Handover {
     /** Does nothing unless this member leads and another can take over. Waits within a time limit. */
     void run() {
         int timeoutMs = timing.transferMs();
-        Optional<MemberId> successor = timeoutMs == 0 ? Optional.empty() : prepare();
+        Optional<MemberId> successor = timeoutMs == 0 ? Optional.empty() : chooseSuccessor();
         if (successor.isEmpty()) {
             return;
         }
-        Timestamp begun = Timestamp.currentTime();
         try {
-            membership.transferLeadership(successor.get(), timeoutMs).get(timeoutMs, TimeUnit.MILLISECONDS);
-            LOG.info("event=leadership_transferred to={} ms={}", successor.get(), begun.elapsedTimeMs());
+            start(successor.get(), timeoutMs, transfer -> {}).get(timeoutMs, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
-            LOG.info("event=leadership_not_transferred to={} reason=\"{}\"", successor.get(), e.toString());
+            // The transfer logs its own outcome.
         }
     }
 
-    private Optional<MemberId> prepare() {
+    /** Transfers leadership to this voter. */
+    CompletableFuture<Void> to(MemberId successor, long timeoutMs) {
+        return start(successor, timeoutMs, transfer -> requireRunning(transfer, successor));
+    }
+
+    /** The number of successful transfers. */
+    long transfers() {
+        return transfers.get();
+    }
+
+    /** The transfer gets its own thread, because reading the log may block while the disk is stalled. */
+    private CompletableFuture<Void> start(
+            MemberId successor, long timeoutMs, CheckedConsumer<LeadershipTransfer, MembershipException> preparation) {
+        LeadershipTransfer transfer = new LeadershipTransfer(leader, RaftPeers.id(successor), timeoutMs);
+        CompletableFuture<Void> outcome = new CompletableFuture<>();
+        Runnable work = () -> {
+            try {
+                requireEligible(successor);
+                preparation.accept(transfer);
+                Timestamp begun = Timestamp.currentTime();
+                transfer.run();
+                transfers.incrementAndGet();
+                LOG.info("event=leadership_transferred to={} ms={}", successor, begun.elapsedTimeMs());
+                outcome.complete(null);
+            } catch (MembershipException | RuntimeException e) {
+                LOG.info("event=leadership_not_transferred to={} reason=\"{}\"", successor, e.getMessage());
+                outcome.completeExceptionally(e);
+            }
+        };
+        Daemons.create("grove-raft-handover", work).start();
+        return outcome;
+    }
+
+    private void requireEligible(MemberId successor) throws MembershipException {
+        if (!division.getInfo().isLeaderReady()) {
+            throw new MembershipException(Reason.NOT_LEADER, "this member is not the leader");
+        }
+        Membership members = membership.current();
+        if (!members.isSettled()) {
+            throw new MembershipException(Reason.BUSY, "a membership change is not committed yet");
+        }
+        if (!members.hasVoter(successor) || RaftPeers.id(successor).equals(division.getId())) {
+            throw new MembershipException(Reason.FAILED, "it is not one of the other voters");
+        }
+    }
+
+    private void requireRunning(LeadershipTransfer transfer, MemberId successor) throws MembershipException {
+        switch (standby().ask(RaftPeers.id(successor)).join()) {
+            case Standby.UNREACHABLE ->
+                throw new MembershipException(Reason.FAILED, "it is not running, or the leader cannot connect to it");
+            case Standby.STOPPING -> throw new MembershipException(Reason.FAILED, "it is stopping");
+            case 0 -> transfer.awaitResponse();
+            default -> {}
+        }
+    }
+
+    /** The best successor; empty if there is none, or this member does not lead. Takes at most a second. */
+    Optional<MemberId> chooseSuccessor() {
         Map<MemberId, CompletableFuture<Integer>> requests = responsiveVoters().stream()
                 .map(Progress::member)
                 .collect(Collectors.toMap(voter -> voter, voter -> standby().ask(RaftPeers.id(voter))));
@@ -83,7 +146,7 @@ final class Handover {
     /** The best successor among these voters, by their progress and their responses to {@link Standby#ask}. */
     static Optional<MemberId> successor(List<Progress> voters, Map<MemberId, Integer> reached) {
         return voters.stream()
-                .filter(voter -> reached.getOrDefault(voter.member(), 0) != Standby.STOPPING)
+                .filter(voter -> reached.getOrDefault(voter.member(), 0) >= 0)
                 .min(Comparator.comparing((Progress voter) -> voter.lag() > RatisSuccession.BEHIND_ENTRIES)
                         .thenComparingInt(voter -> -reached.getOrDefault(voter.member(), 0))
                         .thenComparingLong(Progress::lag)

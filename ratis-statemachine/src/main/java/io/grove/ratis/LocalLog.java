@@ -15,6 +15,7 @@ import io.grove.replication.TermAck;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
@@ -104,6 +105,10 @@ interface LocalLog {
 
     default CompletableFuture<Void> change(Membership from, Membership to) {
         return notLeader();
+    }
+
+    default Optional<MemberId> chooseSuccessor() {
+        return Optional.empty();
     }
 
     default CompletableFuture<Void> transferLeadership(MemberId successor, long timeoutMs) {

@@ -24,6 +24,7 @@ final class MemberDisk implements DiskMonitor.Member {
 
     private final RaftServer.Division division;
     private final RatisMembership membership;
+    private final Handover handover;
     private final RatisSnapshots snapshots;
     private final RatisSettings.Timing timing;
     private final MemberMemory before;
@@ -35,11 +36,13 @@ final class MemberDisk implements DiskMonitor.Member {
     MemberDisk(
             RaftServer.Division division,
             RatisMembership membership,
+            Handover handover,
             RatisSnapshots snapshots,
             RatisSettings.Timing timing,
             MemberMemory before) {
         this.division = division;
         this.membership = membership;
+        this.handover = handover;
         this.snapshots = snapshots;
         this.timing = timing;
         this.before = before;
@@ -118,6 +121,6 @@ final class MemberDisk implements DiskMonitor.Member {
 
     @Override
     public void handOver() {
-        new Handover(division, membership, timing).run();
+        handover.run();
     }
 }

@@ -51,6 +51,14 @@ final class RatisGauges implements AutoCloseable {
         counter("grove.raft.peer.reconnections", "Peer reconnections", silence, SilenceRule::replacements);
     }
 
+    void showTransfers(Handover handover) {
+        counter(
+                "grove.raft.leadership.transfers",
+                "Leadership transfers by this member",
+                handover,
+                Handover::transfers);
+    }
+
     private void showRole(RaftServer.Division division) {
         gauge("grove.raft.term", "The Raft term", division, d -> d.getInfo().getCurrentTerm());
         gauge(

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -29,7 +28,6 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.protocol.exceptions.LeaderNotReadyException;
-import org.apache.ratis.protocol.exceptions.LeaderSteppingDownException;
 import org.apache.ratis.protocol.exceptions.NotLeaderException;
 import org.apache.ratis.protocol.exceptions.ReconfigurationInProgressException;
 import org.apache.ratis.protocol.exceptions.SetConfigurationException;
@@ -37,13 +35,12 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
-/** Changes the members and the leader of a group through Ratis. Thread-safe. */
+/** Changes the members of a group through Ratis, and makes its leader step down. Thread-safe. */
 final class RatisMembership {
     private final RaftServer server;
     private final RaftServer.Division division;
     private final ClientId clientId = ClientId.randomId();
     private final AtomicLong callId = new AtomicLong();
-    private final AtomicInteger changes = new AtomicInteger();
     private final List<Member> named;
     private final Followers followers;
     private volatile @Nullable Listed listed;
@@ -135,11 +132,8 @@ final class RatisMembership {
                 .setServersInNewConf(RaftPeers.voters(to, admission))
                 .setListenersInNewConf(RaftPeers.listeners(to, admission))
                 .build();
-        changes.incrementAndGet();
-        CompletableFuture<Void> outcome = outcome(() -> server.setConfigurationAsync(new SetConfigurationRequest(
+        return outcome(() -> server.setConfigurationAsync(new SetConfigurationRequest(
                 clientId, division.getId(), groupId(), callId.incrementAndGet(), arguments)));
-        CompletableFuture<Void> _ = outcome.whenComplete((done, failure) -> changes.decrementAndGet());
-        return outcome;
     }
 
     /** The reason why Ratis cannot make this change safely; empty if it can. */
@@ -164,22 +158,10 @@ final class RatisMembership {
         return Optional.empty();
     }
 
-    /** Whether Ratis is still processing a change requested through this object. */
-    boolean isChanging() {
-        return changes.get() > 0;
-    }
-
-    CompletableFuture<Void> transferLeadership(MemberId successor, long timeoutMs) {
-        return transfer(RaftPeers.id(successor), timeoutMs);
-    }
-
+    /** Makes this member a follower. Ratis takes a transfer request without a successor as the request for that. */
     CompletableFuture<Void> stepDown(long timeoutMs) {
-        return transfer(null, timeoutMs);
-    }
-
-    private CompletableFuture<Void> transfer(@Nullable RaftPeerId successor, long timeoutMs) {
         return outcome(() -> server.transferLeadershipAsync(new TransferLeadershipRequest(
-                clientId, division.getId(), groupId(), callId.incrementAndGet(), successor, timeoutMs)));
+                clientId, division.getId(), groupId(), callId.incrementAndGet(), null, timeoutMs)));
     }
 
     private RaftGroupId groupId() {
@@ -212,9 +194,7 @@ final class RatisMembership {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         Reason reason = Reason.FAILED;
-        if (cause instanceof NotLeaderException
-                || cause instanceof LeaderNotReadyException
-                || cause instanceof LeaderSteppingDownException) {
+        if (cause instanceof NotLeaderException || cause instanceof LeaderNotReadyException) {
             reason = Reason.NOT_LEADER;
         } else if (cause instanceof ReconfigurationInProgressException || cause instanceof SetConfigurationException) {
             reason = Reason.BUSY;

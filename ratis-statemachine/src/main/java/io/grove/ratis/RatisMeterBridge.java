@@ -51,8 +51,6 @@ final class RatisMeterBridge implements RatisMetricRegistry {
             new ExportedMetric("grove.raft.elections", "Completed elections in which this member was a candidate"),
             "leader_election.timeoutCount",
             new ExportedMetric("grove.raft.election.timeouts", "Election timeouts on this member"),
-            "leader_election.transferLeadershipCount",
-            new ExportedMetric("grove.raft.leadership.transfers", "Leadership transfers by this member"),
             "log_worker.cacheMissCount",
             new ExportedMetric("grove.raft.log.cache.misses", "Log entries read from disk for lagging members"));
 

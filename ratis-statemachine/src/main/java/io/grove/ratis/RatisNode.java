@@ -30,6 +30,7 @@ import java.io.IOException;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -398,6 +399,11 @@ public final class RatisNode implements ReplicatedLog, MembershipLog, Succession
     @Override
     public CompletableFuture<Void> change(Membership from, Membership to) {
         return log.change(from, to);
+    }
+
+    @Override
+    public Optional<MemberId> chooseSuccessor() {
+        return log.chooseSuccessor();
     }
 
     @Override

@@ -20,11 +20,13 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
+import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
@@ -48,6 +50,7 @@ final class RunningLog implements LocalLog {
     private final RatisConfirmations confirmations;
     private final RatisMembership membership;
     private final RatisSuccession succession;
+    private final Handover handover;
     private final MemberDisk memory;
     private final SilenceRule silence;
     private final WriteStall writes;
@@ -83,8 +86,10 @@ final class RunningLog implements LocalLog {
         server = new RatisServer(settings, guard, collaborators.transport(), transport, machine, meters);
         division = server.division();
         contact = new LeaderContact(division, appends);
+        ProposalGate gate = new ProposalGate((RaftClientAsynchronousProtocol) division);
         log = new RatisLog(
                 division,
+                gate,
                 division.getMemberId().getGroupId(),
                 settings.storage().log().batchBytesMax());
         confirmations = new RatisConfirmations(
@@ -92,7 +97,10 @@ final class RunningLog implements LocalLog {
         membership = new RatisMembership(division.getRaftServer(), division, settings.members(), transport.followers());
         succession =
                 new RatisSuccession(division.getRaftServer(), division, membership, settings.route(), this::isDiskSlow);
-        memory = new MemberDisk(division, membership, snapshots, timing, guard.memory());
+        LeadershipTransfer.Leader leader = new LeadershipTransfer.Leader(
+                division, transport.followers(), gate, timing.electionTimeoutMaxMs(), this::isDiskSlow);
+        handover = new Handover(leader, membership, timing);
+        memory = new MemberDisk(division, membership, handover, snapshots, timing, guard.memory());
         history = new HistoryKeeper(memory, machine, settings.storage().history());
         silence = transport.silence();
         writes = new WriteStall(() -> machine.state().zxid());
@@ -110,6 +118,7 @@ final class RunningLog implements LocalLog {
         leadership.connect(division.getInfo());
         gauges = new RatisGauges(meters, division, snapshots, log, maintenance.disk());
         gauges.showStalls(silence, stepDown);
+        gauges.showTransfers(handover);
         gauges.showHistory(history, clock);
         maintenance.start();
         history.start();
@@ -253,8 +262,13 @@ final class RunningLog implements LocalLog {
     }
 
     @Override
+    public Optional<MemberId> chooseSuccessor() {
+        return handover.chooseSuccessor();
+    }
+
+    @Override
     public CompletableFuture<Void> transferLeadership(MemberId heir, long timeoutMs) {
-        return membership.transferLeadership(heir, timeoutMs);
+        return handover.to(heir, timeoutMs);
     }
 
     @Override
@@ -269,7 +283,7 @@ final class RunningLog implements LocalLog {
 
     @Override
     public void handOver() {
-        new Handover(division, membership, timing).beforeStop();
+        handover.beforeStop();
     }
 
     @Override

@@ -79,9 +79,17 @@ public interface MembershipLog extends Recognition.Self {
     CompletableFuture<Void> change(Membership from, Membership to);
 
     /**
-     * Transfers leadership, on the leader.
+     * Asks the other voters which of them should lead next. Blocks for at most a second.
      *
-     * @param successor a voter
+     * @return empty if none of them can lead, or this member does not lead
+     */
+    Optional<MemberId> chooseSuccessor();
+
+    /**
+     * Transfers leadership, on the leader. Proposals are rejected only while a running successor receives the last
+     * entries and begins its election.
+     *
+     * @param successor another voter
      * @param timeoutMs time limit in milliseconds
      * @return completes when the other member leads, or with a {@link MembershipException}
      */

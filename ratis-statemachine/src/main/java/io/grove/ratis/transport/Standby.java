@@ -19,6 +19,9 @@ public final class Standby {
     /** The response of a member that is about to stop. */
     public static final int STOPPING = -1;
 
+    /** Stands for the response of a member whose connection is refused or closed. */
+    public static final int UNREACHABLE = -2;
+
     /**
      * The timeout for connecting to the other voters, so that a member that is down does not delay the leader's
      * shutdown for long.
@@ -74,11 +77,13 @@ public final class Standby {
     /**
      * Asks a voter to prepare.
      *
-     * @return within a second, the number of voters that it reaches, or {@link #STOPPING}. It is 0 for a voter that
-     *     does not respond in time, or has a slow disk
+     * @return within a second, the number of voters that it reaches. It is 0 for a voter that does not respond in time,
+     *     or has a slow disk. A voter that cannot lead has a negative result: {@link #STOPPING} or {@link #UNREACHABLE}
      */
     public CompletableFuture<Integer> ask(RaftPeerId voter) {
-        return ask.apply(voter).exceptionally(unknown -> 0).completeOnTimeout(0, RESPONSE_MS, TimeUnit.MILLISECONDS);
+        return ask.apply(voter)
+                .exceptionally(failure -> UNREACHABLE)
+                .completeOnTimeout(0, RESPONSE_MS, TimeUnit.MILLISECONDS);
     }
 
     /** Connects to the other voters, and returns how many were reached, or {@link #STOPPING}. */

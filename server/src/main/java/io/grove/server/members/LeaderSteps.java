@@ -11,7 +11,6 @@ import io.grove.replication.ReplicatedLog;
 import io.grove.server.request.RejectionReason;
 import io.grove.server.time.Scheduler;
 import io.grove.server.time.Ticker;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -19,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -118,7 +118,6 @@ final class LeaderSteps {
 
     /**
      * Abandons a pending change by stepping down, because only a leader change ends the wait for a member to catch up.
-     * An election is needed, because a leadership transfer is rejected meanwhile.
      */
     private void abandon() {
         waited(TRANSFER_MS, members.stepDown()::isDone);
@@ -219,29 +218,24 @@ final class LeaderSteps {
         return living;
     }
 
-    /** The running voter with the least lag, if one responds within a short time. */
+    /** The voter that should lead next, if one responds within a short time. */
     Optional<MemberId> bestSuccessor() throws ChangeRejectedException {
         if (members.membership().voters().size() == 1) {
             return Optional.empty();
         }
-        return waitedAsLeader(RESPONSE_MS, () -> currentSuccessor().isPresent())
-                ? currentSuccessor()
-                : Optional.empty();
-    }
-
-    private Optional<MemberId> currentSuccessor() {
-        Membership now = members.membership();
-        return members.progress().stream()
-                .filter(progress -> isResponding(progress) && now.hasVoter(progress.member()))
-                .min(Comparator.comparingLong(Progress::lag))
-                .map(Progress::member);
+        AtomicReference<MemberId> chosen = new AtomicReference<>();
+        var _ = waitedAsLeader(RESPONSE_MS, () -> {
+            members.chooseSuccessor().ifPresent(chosen::set);
+            return chosen.get() != null;
+        });
+        return Optional.ofNullable(chosen.get());
     }
 
     /** Transfers leadership and waits until the other member is known to lead. */
     void transfer(MemberId successor) throws ChangeRejectedException {
         long term = log.leadership().term();
         Optional<String> failure = requestTransfer(successor);
-        // Ratis's timeout does not end an election that has begun.
+        // The transfer's time limit does not end an election that has begun.
         if (failure.isPresent() && log.leadership().term() == term) {
             throw new ChangeRejectedException(
                     RejectionReason.MEMBER_NOT_READY,
@@ -266,7 +260,8 @@ final class LeaderSteps {
     /** Returns the end of a sentence that says why the transfer has failed; empty if it has not. */
     private Optional<String> requestTransfer(MemberId successor) {
         try {
-            members.transferLeadership(successor, TRANSFER_MS).get(TRANSFER_MS, TimeUnit.MILLISECONDS);
+            // This waits longer than the transfer, which reports the cause when it reaches its time limit.
+            members.transferLeadership(successor, TRANSFER_MS).get(2 * TRANSFER_MS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (TimeoutException e) {

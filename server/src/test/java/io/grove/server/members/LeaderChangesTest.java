@@ -341,6 +341,16 @@ class LeaderChangesTest {
     }
 
     @Test
+    void aVoterThatHasJustDiedIsNotChosenToLead() throws Exception {
+        FakeEnsemble ensemble = new FakeEnsemble("ABX/", "", "B");
+        ensemble.transfer.complete(null);
+
+        var _ = changes(ensemble).make(new ChangeOrder(new MemberChange.Lead(Optional.empty()), false, 0));
+
+        assertThat(leader).isEqualTo(new MemberId("X"));
+    }
+
+    @Test
     void aFailedTransferNamesItsCause() {
         FakeEnsemble ensemble = new FakeEnsemble("ABX/", "", "");
         ChangeOrder order = new ChangeOrder(new MemberChange.Lead(Optional.of(new MemberId("B"))), false, 0);
@@ -513,6 +523,14 @@ class LeaderChangesTest {
                     Map.of(),
                     knownLevel,
                     missesNoVote));
+        }
+
+        @Override
+        public Optional<MemberId> chooseSuccessor() {
+            return list.voters().stream()
+                    .map(Member::id)
+                    .filter(id -> !id.equals(LEADER) && !(silent + unreachable).contains(id.value()))
+                    .findFirst();
         }
 
         @Override

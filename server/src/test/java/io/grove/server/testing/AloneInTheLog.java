@@ -9,6 +9,7 @@ import io.grove.replication.MembershipException;
 import io.grove.replication.MembershipLog;
 import io.grove.replication.Progress;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
@@ -42,6 +43,11 @@ public record AloneInTheLog(Member self) implements MembershipLog {
     @Override
     public CompletableFuture<Void> change(Membership from, Membership to) {
         return rejected();
+    }
+
+    @Override
+    public Optional<MemberId> chooseSuccessor() {
+        return Optional.empty();
     }
 
     @Override
