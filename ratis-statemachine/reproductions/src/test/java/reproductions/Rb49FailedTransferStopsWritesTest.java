@@ -11,6 +11,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.server.RaftServerConfigKeys;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import reproductions.support.Cluster;
@@ -34,6 +35,8 @@ class Rb49FailedTransferStopsWritesTest {
     @Test
     void writesContinueAfterATransferToAMemberThatHasJustDied(@TempDir Path directory) throws Exception {
         try (Cluster cluster = new Cluster(directory, voters("n1", "n2", "n3"))) {
+            // Without metadata entries, the log ends with the last write.
+            RaftServerConfigKeys.Log.setLogMetadataEnabled(cluster.properties(), false);
             PlayedFollowers.play(cluster);
             Server n1 = cluster.start("n1");
             n1.elect();
