@@ -6,6 +6,7 @@ import io.grove.ratis.transport.connection.SpareLinks;
 import io.grove.replication.MembershipException;
 import io.grove.replication.MembershipException.Reason;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -99,6 +100,10 @@ final class LeadershipTransfer {
      * it lose. It syncs its own vote first, so it gets up to the time limit if the leader's disk is slow too.
      */
     private void nominate() throws MembershipException {
+        Optional<MembershipException> obstacle = obstacle("it did not catch up");
+        if (obstacle.isPresent()) {
+            throw obstacle.get();
+        }
         StartLeaderElectionRequestProto request =
                 RatisSuccession.request(division, division.getId(), successor, TermIndex.valueOf(term, lastIndex()));
         Timestamp sent = Timestamp.currentTime();
@@ -112,7 +117,7 @@ final class LeadershipTransfer {
         }
     }
 
-    /** Returns why the successor has not accepted the request; empty if it has. */
+    /** Returns why the successor does not stand for election; empty if it does, or still may. */
     private Optional<String> send(StartLeaderElectionRequestProto request) {
         try {
             boolean isAccepted = division.getRaftServer()
@@ -121,6 +126,8 @@ final class LeadershipTransfer {
                     .getServerReply()
                     .getSuccess();
             return isAccepted ? Optional.empty() : Optional.of("it declined to stand for election");
+        } catch (SocketTimeoutException stillSyncing) {
+            return Optional.empty();
         } catch (IOException e) {
             return Optional.of("it did not answer the request to stand for election: " + e.getMessage());
         }
@@ -138,7 +145,7 @@ final class LeadershipTransfer {
 
     /** Waits for a step that needs this member to lead, and the successor to respond. */
     private void await(String symptom, BooleanSupplier isDone) throws MembershipException {
-        await(isDone, () -> deposition().or(this::silence).or(() -> timeout(symptom)));
+        await(isDone, () -> obstacle(symptom));
     }
 
     private static void await(BooleanSupplier isDone, Supplier<Optional<MembershipException>> obstacle)
@@ -154,6 +161,10 @@ final class LeadershipTransfer {
             }
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
+    }
+
+    private Optional<MembershipException> obstacle(String symptom) {
+        return deposition().or(this::silence).or(() -> timeout(symptom));
     }
 
     private Optional<MembershipException> deposition() {

@@ -44,7 +44,7 @@ class LeadershipTransferTest {
         group = new TestGroup(directory, 3);
         group.view = links::seenBy;
         int maxMs = (int) ELECTION_TIMEOUT.toMillis();
-        group.timing = new RatisSettings.Timing(maxMs / 2, maxMs, 10_000, 10_000, 10_000);
+        group.timing = new RatisSettings.Timing(maxMs / 2, maxMs, 3 * maxMs / 2, 10_000, 10_000);
         group.start();
         assertThat(group.awaitLeader().create("/first")).succeedsWithin(LIMIT);
         group.awaitEqual(1);
