@@ -2,9 +2,9 @@ package io.grove.ratis;
 
 import io.grove.ratis.transport.FollowerStatus;
 import io.grove.ratis.transport.Followers;
-import io.grove.ratis.transport.connection.SpareLinks;
 import io.grove.replication.MembershipException;
 import io.grove.replication.MembershipException.Reason;
+import io.grove.thread.Daemons;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
@@ -29,7 +29,7 @@ import org.apache.ratis.util.Timestamp;
  * Otherwise only a timer ends it, and that may be the timer of an earlier transfer (RB-47).
  */
 final class LeadershipTransfer {
-    /** Ratis does not signal replies or changes of its role. Each step may lengthen the pause in writes by this time. */
+    /** Ratis does not signal replies or changes of its role. Each step may lengthen the pause by this time. */
     private static final Duration POLL_INTERVAL = Duration.ofMillis(1);
 
     private final Timestamp begun = Timestamp.currentTime();
@@ -108,7 +108,8 @@ final class LeadershipTransfer {
                 RatisSuccession.request(division, division.getId(), successor, TermIndex.valueOf(term, lastIndex()));
         Timestamp sent = Timestamp.currentTime();
         CompletableFuture<String> refusal = new CompletableFuture<>();
-        SpareLinks.onNewThread(() -> send(request).ifPresent(refusal::complete));
+        Daemons.create("grove-raft-nominate", () -> send(request).ifPresent(refusal::complete))
+                .start();
         BooleanSupplier isLate = () -> sent.elapsedTimeMs() > leader.electionTimeoutMs()
                 && !leader.isDiskSlow().getAsBoolean();
         await("it did not win the election", () -> !leads() || refusal.isDone() || isLate.getAsBoolean());
