@@ -40,11 +40,6 @@ final class RatisLog {
     /** The id of the latest proposal. Used only by the proposing thread. */
     private long callId;
 
-    RatisLog(RaftServer.Division division, RaftGroupId groupId, int batchBytesMax) {
-        this(division, (RaftClientAsynchronousProtocol) division, groupId, batchBytesMax);
-    }
-
-    /** Submits to the given client protocol instead of directly to Ratis's {@code Division}. */
     RatisLog(
             RaftServer.Division division,
             RaftClientAsynchronousProtocol ratis,
