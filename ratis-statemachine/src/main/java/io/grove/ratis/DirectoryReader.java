@@ -276,8 +276,7 @@ final class DirectoryReader {
             return;
         }
         if (entry.hasStateMachineLogEntry()) {
-            state = RatisStateMachine.after(
-                    state, RatisStateMachine.apply(state, LogRecords.batch(entry), FeatureLevel.KNOWN));
+            state = RatisStateMachine.apply(state, LogRecords.batch(entry), FeatureLevel.KNOWN, _ -> {});
         }
         index = next;
         term = entry.getTerm();

@@ -18,13 +18,14 @@ import io.grove.snapshot.HeapTooSmallException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
@@ -68,6 +69,9 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
     private final AtomicBoolean isLeaderMissed = new AtomicBoolean();
     private final HeapFitCheck heapCheck = new HeapFitCheck();
     private final IndexWaits waits = new IndexWaits();
+
+    /** Held while an entry is applied. It is fair, so that {@link #mark} waits for one entry at most. */
+    private final ReentrantLock applying = new ReentrantLock(true);
 
     /**
      * An upper bound on the state's size in the heap after applying the whole log, computed when free heap became low;
@@ -261,10 +265,12 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
     }
 
     private void apply(long index, Batch batch) {
-        MachineState before = position.state();
-        List<Applied> done = apply(before, batch, knownFeatureLevel);
-        position = new Position(index, after(before, done));
-        listener.applied(done);
+        applying.lock();
+        try {
+            position = new Position(index, apply(position.state(), batch, knownFeatureLevel, listener::applied));
+        } finally {
+            applying.unlock();
+        }
         waits.applied(index, position.state().zxid());
     }
 
@@ -272,9 +278,11 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
         return waits;
     }
 
-    /** Applies the commands of an entry, one after the other. */
-    static List<Applied> apply(MachineState before, Batch batch, int knownFeatureLevel) {
-        List<Applied> done = new ArrayList<>(batch.envelopes().size());
+    /**
+     * Applies the commands of an entry, and returns the state after them. Each outcome is passed on and dropped: its
+     * state has its own copy of the znodes above each change, so those of one entry may not fit in the heap together.
+     */
+    static MachineState apply(MachineState before, Batch batch, int knownFeatureLevel, Consumer<Applied> outcomes) {
         MachineState current = before;
         for (CommandEnvelope envelope : batch.envelopes()) {
             Applied applied = CoordinationMachine.apply(current, batch.timeMs(), envelope);
@@ -283,19 +291,23 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
                 // This version may not understand the next log entries, and must not guess.
                 throw new IllegalStateException(FeatureLevel.tooHigh(current.featureLevel(), knownFeatureLevel));
             }
-            done.add(applied);
+            outcomes.accept(applied);
         }
-        return done;
+        return current;
     }
 
-    /** The state after these commands. */
-    static MachineState after(MachineState before, List<Applied> done) {
-        return done.isEmpty() ? before : done.getLast().next();
-    }
-
-    /** The index of the last applied entry, with the zxid, time and digest of the state after it. */
+    /**
+     * The index of the last applied entry, with the zxid, time and digest of the state after it. Waits for the entry
+     * that is being applied, because clients may already have the results of its first commands.
+     */
     Mark mark() {
-        Position now = position;
+        Position now;
+        applying.lock();
+        try {
+            now = position;
+        } finally {
+            applying.unlock();
+        }
         return Mark.of(now.index(), now.state());
     }
 

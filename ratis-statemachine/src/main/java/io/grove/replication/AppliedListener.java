@@ -2,15 +2,17 @@ package io.grove.replication;
 
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
-import java.util.List;
 
 /**
  * Receives the effects of the log on the state, on the apply thread, in log order. An implementation must not throw,
  * and may wait only briefly and for nothing that depends on the log.
  */
 public interface AppliedListener {
-    /** The commands of one log entry were applied. */
-    void applied(List<Applied> commands);
+    /**
+     * A command was applied. The next command is applied only after this call, so the states and changes of an entry
+     * are in memory together only if a listener retains them.
+     */
+    void applied(Applied command);
 
     /**
      * The state was replaced: at start, by the newest snapshot (or the empty state), and when a snapshot of the leader

@@ -77,7 +77,7 @@ final class PlayedPeers implements AppliedListener, AutoCloseable {
     final AtomicInteger appendsHeard = new AtomicInteger();
     volatile MachineState state = MachineState.EMPTY;
 
-    /** The apply thread waits for this after each entry with commands. */
+    /** The apply thread waits for this after each command. */
     volatile CompletableFuture<?> mayContinue = CompletableFuture.completedFuture(null);
 
     /** The admission number of n1; see {@link Incarnations}. */
@@ -163,8 +163,8 @@ final class PlayedPeers implements AppliedListener, AutoCloseable {
     }
 
     @Override
-    public void applied(List<Applied> commands) {
-        state = commands.get(commands.size() - 1).next();
+    public void applied(Applied command) {
+        state = command.next();
         mayContinue.join();
     }
 

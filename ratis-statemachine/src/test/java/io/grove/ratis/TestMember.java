@@ -60,18 +60,16 @@ public final class TestMember implements AppliedListener {
     }
 
     @Override
-    public void applied(List<Applied> commands) {
+    public void applied(Applied applied) {
         if (bug != null) {
             throw bug;
         }
-        for (Applied applied : commands) {
-            assertThat(applied.next().zxid()).isEqualTo(state.zxid() + 1);
-            if (recordsPaths && applied.envelope().command() instanceof Command.Create create) {
-                created.add(create.path());
-            }
-            state = applied.next();
-            stateObserver.accept(state);
+        assertThat(applied.next().zxid()).isEqualTo(state.zxid() + 1);
+        if (recordsPaths && applied.envelope().command() instanceof Command.Create create) {
+            created.add(create.path());
         }
+        state = applied.next();
+        stateObserver.accept(state);
     }
 
     @Override

@@ -4,7 +4,6 @@ import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
 import io.grove.replication.AppliedListener;
 import io.grove.server.session.Backlogs;
-import java.util.List;
 
 /**
  * Keeps the apply thread from producing events faster than this member's own threads can send them. Commands that are
@@ -16,15 +15,13 @@ record PacedApply(AppliedListener state, Backlogs backlogs) implements AppliedLi
     private static final long WAIT_MS_MAX = 1_000;
 
     @Override
-    public void applied(List<Applied> commands) {
-        for (Applied command : commands) {
-            try {
-                backlogs.awaitDrained(WAIT_MS_MAX);
-            } catch (InterruptedException stopping) {
-                Thread.currentThread().interrupt();
-            }
-            state.applied(List.of(command));
+    public void applied(Applied command) {
+        try {
+            backlogs.awaitDrained(WAIT_MS_MAX);
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
         }
+        state.applied(command);
     }
 
     @Override

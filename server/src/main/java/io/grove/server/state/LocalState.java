@@ -110,14 +110,12 @@ public final class LocalState implements AppliedListener {
     }
 
     @Override
-    public void applied(List<Applied> commands) {
-        for (Applied command : commands) {
-            lock.lock();
-            try {
-                applyOne(command);
-            } finally {
-                lock.unlock();
-            }
+    public void applied(Applied command) {
+        lock.lock();
+        try {
+            applyOne(command);
+        } finally {
+            lock.unlock();
         }
     }
 

@@ -386,7 +386,7 @@ class PeerStreamTest {
 
     private static final class Unused implements AppliedListener {
         @Override
-        public void applied(List<Applied> commands) {}
+        public void applied(Applied command) {}
 
         @Override
         public void restored(MachineState state) {}

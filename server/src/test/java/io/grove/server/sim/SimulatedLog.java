@@ -430,14 +430,12 @@ public final class SimulatedLog {
 
         private void apply(byte[] entry) {
             Batch batch = oracle.sabotage.read(decoded(entry), id);
-            List<Applied> applied = new ArrayList<>();
             for (CommandEnvelope envelope : batch.envelopes()) {
                 Applied one = oracle.apply(state, batch.timeMs(), envelope);
-                applied.add(one);
                 state = one.next();
                 checkState(state, id);
+                listener.applied(one);
             }
-            listener.applied(applied);
         }
 
         boolean isAbsent() {

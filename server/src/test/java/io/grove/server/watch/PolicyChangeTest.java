@@ -161,7 +161,7 @@ class PolicyChangeTest {
     private void apply(Command command) {
         Applied applied = CoordinationMachine.apply(state.current(), 1, CommandEnvelope.ofEnsemble(command));
         assertThat(applied.result()).isNotInstanceOf(Result.Failure.class);
-        state.applied(List.of(applied));
+        state.applied(applied);
     }
 
     private static AccessEdit edit(String text) {

@@ -145,7 +145,7 @@ public final class HistorySensitivity implements AppliedObserver {
 
             @Override
             public void entry(long index, ByteBuffer batch) throws IOException {
-                // The history has an entry a moment before the observers hear of it.
+                // Judges the entry itself, so that nothing depends on when the observers heard of it.
                 LogCodec.decode(batch.duplicate()).envelopes().forEach(envelope -> raise(Sensitivity.of(envelope)));
                 check();
                 sink.entry(index, batch);
