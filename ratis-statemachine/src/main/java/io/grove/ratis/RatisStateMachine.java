@@ -69,6 +69,7 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
     private final AtomicBoolean isLeaderMissed = new AtomicBoolean();
     private final HeapFitCheck heapCheck = new HeapFitCheck();
     private final IndexWaits waits = new IndexWaits();
+    private final DecodedEntries decodedAhead = new DecodedEntries();
 
     /** Held while an entry is applied. It is fair, so that {@link #mark} waits for one entry at most. */
     private final ReentrantLock applying = new ReentrantLock(true);
@@ -195,12 +196,20 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
         return context.build().setException(new StateMachineException("proposals come from the member itself"));
     }
 
-    /** Decodes an entry from the leader on the calling thread, so that the apply thread need not. */
+    /**
+     * Decodes an entry from the leader on the calling thread, so that the apply thread need not, unless too many
+     * decoded entries are waiting.
+     */
     @Override
     public TransactionContext startTransaction(LogEntryProto entry, RaftPeerRole role) {
         TransactionContext context = super.startTransaction(entry, role);
+        if (!decodedAhead.hasCapacity(position.index())) {
+            return context;
+        }
         try {
-            context.setStateMachineContext(LogRecords.batch(entry));
+            Batch batch = LogRecords.batch(entry);
+            decodedAhead.add(entry.getIndex(), batch);
+            context.setStateMachineContext(batch);
         } catch (FormatException | RuntimeException e) {
             // The entry may never be committed. If it is, the apply decodes it again and stops the member.
             LOG.error("event=undecodable_entry index={} reason=\"{}\"", entry.getIndex(), e.toString());

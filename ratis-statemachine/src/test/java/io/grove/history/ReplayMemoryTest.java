@@ -1,13 +1,13 @@
 package io.grove.history;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.grove.codec.LogCodec;
 import io.grove.command.Batch;
 import io.grove.command.CommandEnvelope;
 import io.grove.machine.MachineState;
 import io.grove.snapshot.HeapTooSmallException;
+import io.grove.testing.Memory;
 import io.grove.testing.States;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
@@ -45,9 +45,6 @@ class ReplayMemoryTest {
 
         create(2);
 
-        await().until(() -> {
-            System.gc();
-            return proven.get(0).get() == null;
-        });
+        Memory.awaitCollected(proven.getFirst());
     }
 }
