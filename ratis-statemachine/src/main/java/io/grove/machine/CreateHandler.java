@@ -12,7 +12,6 @@ import io.grove.command.Result;
 import io.grove.command.Result.CreateOutcome;
 import io.grove.session.Session;
 import io.grove.tree.Acl;
-import io.grove.tree.AclSchemes;
 import io.grove.tree.Caller;
 import io.grove.tree.FirstNumbers;
 import io.grove.tree.NodeKind;
@@ -109,7 +108,7 @@ final class CreateHandler implements Handler<Command.Create> {
             if (slash < 0 || create.path().indexOf('\0') >= 0) {
                 return failure(noPath());
             }
-            Acl acl = AclSchemes.stored(create.acl(), draft.access().caller(), draft.hasAccessLevel());
+            Acl acl = draft.stored(create.acl());
             if (acl == null) {
                 return failure(Rejection.invalidAcl(create.acl(), draft));
             }
@@ -146,27 +145,29 @@ final class CreateHandler implements Handler<Command.Create> {
                 return Rejection.noNode(parent);
             }
             NodeKind kind = create.parents() == CreateParents.CONTAINER ? NodeKind.CONTAINER : NodeKind.PERSISTENT;
-            String text = parent.value();
-            for (int end = text.indexOf('/', 1); ; end = text.indexOf('/', end + 1)) {
-                ZnodePath ancestor = end < 0 ? parent : new ZnodePath(text.substring(0, end));
-                if (draft.find(ancestor) == null) {
-                    Znode above = draft.existing(ancestor.parent());
-                    Rejection rejection = draft.isAllowedByAcl(Permission.CREATE, above)
-                            ? rejectionOfNew(ancestor, above, null)
-                            : Rejection.noAuth(Permission.CREATE, ancestor.parent());
-                    if (rejection != null) {
-                        return rejection;
-                    }
-                    if (draft.isOneParentTooMany(ancestor)) {
-                        return Rejection.of(
-                                ErrorCode.TOO_LARGE, "the missing parents are too many or too deep: " + ancestor);
-                    }
-                    draft.create(ancestor, above, kind, SessionId.NONE, 0, acl, null, FirstNumbers.NONE);
-                }
-                if (end < 0) {
-                    return null;
-                }
+            String[] names = parent.names();
+            ZnodePath ancestor = ZnodePath.ROOT;
+            int level = 0;
+            while (draft.existing(ancestor).child(names[level]) != null) {
+                ancestor = ancestor.child(names[level++]);
             }
+            for (; level < names.length; level++) {
+                Znode above = draft.existing(ancestor);
+                if (!draft.isAllowedByAcl(Permission.CREATE, above)) {
+                    return Rejection.noAuth(Permission.CREATE, ancestor);
+                }
+                ancestor = ancestor.sharingChild(names[level]);
+                Rejection rejection = rejectionOfNew(ancestor, above, null);
+                if (rejection != null) {
+                    return rejection;
+                }
+                if (draft.isOneParentTooMany(ancestor)) {
+                    return Rejection.of(
+                            ErrorCode.TOO_LARGE, "the missing parents are too many or too deep: " + ancestor);
+                }
+                draft.create(ancestor, above, kind, SessionId.NONE, 0, acl, null, FirstNumbers.NONE);
+            }
+            return null;
         }
 
         private Result applyBelow(ZnodePath parentPath, Znode parent, Acl acl) {

@@ -54,7 +54,7 @@ final class DeleteTreeHandler implements Handler<Command.DeleteTree> {
                     .at(draft, top);
         }
         List<ZnodePath> paths = new ArrayList<>();
-        for (TreeWalk walk = draft.walk(top); walk.advance(); ) {
+        for (TreeWalk walk = draft.tree().walkSharingPaths(top); walk.advance(); ) {
             if (!draft.isAllowedByAcl(Permission.DELETE, walk.znode())) {
                 return Rejection.noAuth(Permission.DELETE, walk.path()).at(draft, walk.path());
             }

@@ -12,15 +12,16 @@ import io.grove.session.Session;
 import io.grove.session.SessionTable;
 import io.grove.session.WriteWindow;
 import io.grove.tree.Acl;
+import io.grove.tree.AclSchemes;
 import io.grove.tree.Caller;
 import io.grove.tree.FirstNumbers;
+import io.grove.tree.Identity;
 import io.grove.tree.NodeKind;
 import io.grove.tree.Permission;
 import io.grove.tree.Quota;
 import io.grove.tree.QuotaTable;
 import io.grove.tree.SessionId;
 import io.grove.tree.Trail;
-import io.grove.tree.TreeWalk;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
 import io.grove.tree.ZnodeTree;
@@ -62,6 +63,9 @@ final class Draft {
     private List<Change> changes = List.of();
 
     private Explanation explanation = Explanation.NONE;
+
+    /** Shared by all ACLs of the command; null until one needs it. */
+    private @Nullable List<Identity> identitiesOfAuth;
 
     /**
      * The sums of the depths of the parents that the command has created, and of the znodes that it has deleted with
@@ -109,6 +113,18 @@ final class Draft {
     /** Whether a znode's ACL gives the caller this permission. The handler has already checked the grant. */
     boolean isAllowedByAcl(Permission permission, Znode znode) {
         return access.isAllowedByAcl(permission, znode.acl());
+    }
+
+    /** The ACL that is stored when the caller sets this one; null if it is not valid. */
+    @Nullable
+    Acl stored(Acl requested) {
+        if (requested.isOpen()) {
+            return Acl.OPEN;
+        }
+        if (identitiesOfAuth == null) {
+            identitiesOfAuth = AclSchemes.identitiesOfAuth(access.caller());
+        }
+        return AclSchemes.stored(requested, identitiesOfAuth, hasAccessLevel());
     }
 
     ZnodeTree tree() {
@@ -186,13 +202,9 @@ final class Draft {
         }
     }
 
-    @Nullable Znode find(ZnodePath path) {
+    @Nullable
+    Znode find(ZnodePath path) {
         return tree.find(path);
-    }
-
-    /** A walk over a znode and its descendants, in their current state. */
-    TreeWalk walk(ZnodePath top) {
-        return tree.walk(top);
     }
 
     /** A znode that must exist, because the caller has just read or created it. */

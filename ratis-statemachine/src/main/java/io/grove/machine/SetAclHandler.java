@@ -6,7 +6,6 @@ import io.grove.command.Command;
 import io.grove.command.Feature;
 import io.grove.command.Result;
 import io.grove.tree.Acl;
-import io.grove.tree.AclSchemes;
 import io.grove.tree.Caller;
 import io.grove.tree.Permission;
 import io.grove.tree.SystemPaths;
@@ -37,7 +36,7 @@ final class SetAclHandler implements Handler<Command.SetAcl> {
     @Override
     public Result apply(Draft draft, Command.SetAcl setAcl) {
         ZnodePath path = setAcl.path();
-        Acl acl = AclSchemes.stored(setAcl.acl(), draft.access().caller(), draft.hasAccessLevel());
+        Acl acl = draft.stored(setAcl.acl());
         if (acl == null) {
             return Rejection.invalidAcl(setAcl.acl(), draft).at(draft, path);
         }

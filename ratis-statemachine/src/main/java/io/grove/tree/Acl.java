@@ -14,9 +14,9 @@ public record Acl(List<AclEntry> entries) {
     /** Everyone may read; no one may do anything else. */
     public static final Acl WORLD_READ = new Acl(List.of(new AclEntry(Identity.ANYONE, Permission.READ.bit())));
 
-    /** Copies the list. */
+    /** Copies the list, unless it is immutable. */
     public Acl {
-        entries = List.copyOf(entries);
+        entries = entries instanceof ExpandedEntries ? entries : List.copyOf(entries);
     }
 
     /** Returns the shared instance for a common ACL, otherwise this instance. Millions of znodes may refer to it. */

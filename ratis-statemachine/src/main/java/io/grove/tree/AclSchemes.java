@@ -13,6 +13,9 @@ public final class AclSchemes {
     /** Maximum number of entries in an ACL at feature level 1. */
     public static final int FIRST_ENTRIES_MAX = 100;
 
+    /** An ACL to which {@code auth} adds more entries than this is stored as {@link ExpandedEntries}. */
+    private static final int COPIED_IDENTITIES_MAX = 8;
+
     private static final List<String> NEVER_LISTED = List.of(Identity.SUPER, Identity.SECRET, Identity.GROUP);
 
     private AclSchemes() {}
@@ -32,6 +35,11 @@ public final class AclSchemes {
      *     caller without a proven identity
      */
     public static @Nullable Acl stored(Acl acl, Caller caller, boolean hasUsers) {
+        return stored(acl, identitiesOfAuth(caller), hasUsers);
+    }
+
+    /** Like {@link #stored(Acl, Caller, boolean)}, given the {@link #identitiesOfAuth}, which the result may share. */
+    public static @Nullable Acl stored(Acl acl, List<Identity> ofAuth, boolean hasUsers) {
         if (acl.isOpen()) {
             return Acl.OPEN;
         }
@@ -40,26 +48,28 @@ public final class AclSchemes {
         }
         Set<AclEntry> stored = new LinkedHashSet<>();
         for (AclEntry entry : acl.entries()) {
-            if (!addStored(stored, entry, caller, hasUsers)) {
+            if (!addStored(stored, entry, ofAuth, hasUsers)) {
                 return null;
             }
         }
-        return new Acl(List.copyOf(stored)).canonical();
+        boolean isExpanded = stored.size() > acl.entries().size() + COPIED_IDENTITIES_MAX;
+        return new Acl(isExpanded ? new ExpandedEntries(stored, ofAuth) : List.copyOf(stored)).canonical();
     }
 
-    private static boolean addStored(Set<AclEntry> stored, AclEntry entry, Caller caller, boolean hasUsers) {
+    /** The identities that replace {@code auth} in an ACL that this caller sets. */
+    public static List<Identity> identitiesOfAuth(Caller caller) {
+        return caller.identities().stream()
+                .filter(identity -> identity.isProven() && !NEVER_LISTED.contains(identity.scheme()))
+                .toList();
+    }
+
+    private static boolean addStored(Set<AclEntry> stored, AclEntry entry, List<Identity> ofAuth, boolean hasUsers) {
         if (!entry.identity().scheme().equals(Identity.AUTH)) {
             stored.add(entry);
             return isValid(entry.identity(), hasUsers);
         }
-        boolean isAnyProven = false;
-        for (Identity identity : caller.identities()) {
-            if (identity.isProven() && !NEVER_LISTED.contains(identity.scheme())) {
-                stored.add(new AclEntry(identity, entry.permissions()));
-                isAnyProven = true;
-            }
-        }
-        return isAnyProven;
+        ofAuth.forEach(identity -> stored.add(new AclEntry(identity, entry.permissions())));
+        return !ofAuth.isEmpty();
     }
 
     /** Whether a stored ACL may name an identity; {@code hasUsers} is as for {@link #stored}. */

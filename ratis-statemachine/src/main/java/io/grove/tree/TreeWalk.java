@@ -20,6 +20,7 @@ public final class TreeWalk {
     private final Deque<Level> levels = new ArrayDeque<>();
     private final ZnodePath topPath;
     private final @Nullable Znode top;
+    private final boolean sharesPaths;
 
     /** The current znode's path, or its parent's path while {@link #leafName} is set. */
     private ZnodePath path;
@@ -31,9 +32,10 @@ public final class TreeWalk {
     private int depth;
     private boolean isStarted;
 
-    TreeWalk(ZnodePath topPath, @Nullable Znode top) {
+    TreeWalk(ZnodePath topPath, @Nullable Znode top, boolean sharesPaths) {
         this.topPath = topPath;
         this.top = top;
+        this.sharesPaths = sharesPaths;
         this.path = topPath;
     }
 
@@ -52,11 +54,15 @@ public final class TreeWalk {
                     leafName = child.getKey();
                     return true;
                 }
-                return stoppedAt(level.path.childInTree(child.getKey()), child.getValue());
+                return stoppedAt(childOf(level.path, child.getKey()), child.getValue());
             }
             levels.pop();
         }
         return false;
+    }
+
+    private ZnodePath childOf(ZnodePath parent, String name) {
+        return sharesPaths ? parent.sharingChildInTree(name) : parent.childInTree(name);
     }
 
     private boolean stoppedAt(ZnodePath nextPath, Znode next) {
@@ -108,7 +114,7 @@ public final class TreeWalk {
     /** Path of the current znode. */
     public ZnodePath path() {
         if (leafName != null) {
-            path = path.childInTree(leafName);
+            path = childOf(path, leafName);
             leafName = null;
         }
         return path;

@@ -129,7 +129,7 @@ public final class ZnodeTree {
 
     /** A walk over every znode, in the order of {@link #forEach}, for callers that take them one by one. */
     public TreeWalk walk() {
-        return new TreeWalk(ZnodePath.ROOT, root);
+        return new TreeWalk(ZnodePath.ROOT, root, false);
     }
 
     /**
@@ -137,7 +137,15 @@ public final class ZnodeTree {
      * such znode.
      */
     public TreeWalk walk(ZnodePath top) {
-        return new TreeWalk(top, find(top));
+        return new TreeWalk(top, find(top), false);
+    }
+
+    /**
+     * Like {@link #walk(ZnodePath)}, for a caller that keeps all paths: they {@linkplain ZnodePath#sharingChild share}
+     * their parents.
+     */
+    public TreeWalk walkSharingPaths(ZnodePath top) {
+        return new TreeWalk(top, find(top), true);
     }
 
     /** The znode at a path with its ancestors, or null if there is none. */

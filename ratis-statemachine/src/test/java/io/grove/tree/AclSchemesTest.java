@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,6 +15,32 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AclSchemesTest {
     private static final Identity ANN = new Identity(Identity.DIGEST, "ann:hash");
     private static final Identity CERTIFICATE = new Identity(Identity.X509, "CN=ann");
+
+    @Test
+    void manyIdentitiesReplaceAuthInOrderAndWithoutDuplicates() {
+        List<Identity> own = IntStream.range(10, 40)
+                .mapToObj(i -> new Identity(Identity.DIGEST, "user" + i + ":hash"))
+                .toList();
+        Identity auth = new Identity(Identity.AUTH, "");
+        List<AclEntry> requested = List.of(
+                new AclEntry(own.get(5), 1),
+                new AclEntry(auth, 1),
+                new AclEntry(CERTIFICATE, 1),
+                new AclEntry(own.getLast(), 2),
+                new AclEntry(auth, 2),
+                new AclEntry(auth, 1));
+        Acl expected = new Acl(requested.stream()
+                .flatMap(entry -> entry.identity().equals(auth)
+                        ? own.stream().map(identity -> new AclEntry(identity, entry.permissions()))
+                        : Stream.of(entry))
+                .distinct()
+                .toList());
+
+        Acl stored = AclSchemes.stored(new Acl(requested), new Caller(own), false);
+
+        assertThat(stored).isEqualTo(expected).hasSameHashCodeAs(expected);
+        assertThat(expected).isEqualTo(stored);
+    }
 
     @ParameterizedTest
     @CsvSource({

@@ -72,4 +72,26 @@ class ZnodePathTest {
         assertThat(path.isWithin(new ZnodePath("/a/b/c"))).isFalse();
         assertThat(new ZnodePath("/ab").isWithin(new ZnodePath("/a"))).isFalse();
     }
+
+    @Test
+    void aPathThatSharesItsParentBehavesLikeItsText() {
+        ZnodePath top = new ZnodePath("/a/" + "x".repeat(200));
+        ZnodePath plain = top.child("b").child("c");
+
+        ZnodePath sharing = top.sharingChild("b").sharingChild("c");
+
+        assertThat(sharing.parent().parent()).isSameAs(top);
+        assertThat(sharing).isEqualTo(plain).isEqualByComparingTo(plain).hasSameHashCodeAs(plain);
+        assertThat(sharing).hasToString(plain.value()).isGreaterThan(top);
+        assertThat(sharing.length()).isEqualTo(plain.value().length());
+        assertThat(sharing.name()).isEqualTo("c");
+        assertThat(sharing.names()).isEqualTo(plain.names());
+        assertThat(sharing.depth()).isEqualTo(4);
+        assertThat(sharing.isRoot()).isFalse();
+        assertThat(sharing.child("d")).isEqualTo(plain.child("d"));
+        assertThat(sharing.isChildOf(sharing.parent())).isTrue();
+        assertThat(sharing.isWithin(top)).isTrue();
+        assertThat(plain.isWithin(sharing)).isTrue();
+        assertThat(top.isWithin(sharing)).isFalse();
+    }
 }

@@ -10,8 +10,8 @@ import java.util.Map;
 
 /**
  * Limits the paths that a write changes without naming them: the descendants of a deleted tree, and created parents.
- * The state stores each name once, but the changes of an entry have whole paths, and every member holds them together.
- * So a short request could fill the heap of all members, and again at each start.
+ * Every member hashes and matches each of these paths, and sends them to watchers, so a short request could delay all
+ * other writes for long. Members of release 0.3.0 also hold the texts of all paths of an entry together.
  *
  * <p>One instance limits the deleted trees of one command. Not thread-safe.
  */
