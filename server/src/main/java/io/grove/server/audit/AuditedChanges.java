@@ -101,7 +101,7 @@ public final class AuditedChanges implements AppliedObserver {
             boolean isOurs = isOurs(previous, applied.envelope());
             follow(applied, isOurs);
             if (isOurs) {
-                records.of(previous, applied).forEach(log::add);
+                records.write(previous, applied, log::add);
             }
         }
         advance();

@@ -20,11 +20,11 @@ import io.grove.tree.SessionId;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,90 +34,85 @@ import org.jspecify.annotations.Nullable;
  * znodes that it created, set and deleted.
  */
 public record ChangeRecords(String member) {
-    /** The maximum paths in one record. A longer list continues in a further record. */
-    private static final int PATHS_MAX = 100;
-
     private static final int EDITS_MAX = 10;
 
-    /** Returns the records; none if the command made no user-visible change. */
-    List<AuditRecord> of(MachineState before, Applied applied) {
-        List<AuditRecord> records = ProtectedRecords.marked(unmarked(before, applied), before, applied.next());
-        Command command = applied.envelope().command();
-        boolean isDone = !(applied.result() instanceof Result.Failure);
-        if (before.access().tenants().isEmpty() || (isDone && command instanceof Command.ChangeAccess)) {
-            return records;
-        }
-        List<AuditRecord> marked = new ArrayList<>(records.size());
-        for (AuditRecord record : records) {
-            SessionId session = command instanceof Command.CloseSession close && isDone
-                    ? close.sessionId()
-                    : record.client().session();
-            marked.add(TenantRecords.marked(record, before, session));
-        }
-        return marked;
+    /** Passes the records to the sink, each as soon as it is built; none if the command made no user-visible change. */
+    void write(MachineState before, Applied applied, Consumer<AuditRecord> sink) {
+        unmarked(before, applied).forEach(record -> sink.accept(marked(record, before, applied)));
     }
 
-    private List<AuditRecord> unmarked(MachineState before, Applied applied) {
+    private static AuditRecord marked(AuditRecord unmarked, MachineState before, Applied applied) {
+        AuditRecord record = ProtectedRecords.marked(unmarked, before, applied.next());
+        Command command = applied.envelope().command();
+        boolean isDone = !(applied.result() instanceof Result.Failure);
+        if (isDone && command instanceof Command.ChangeAccess) {
+            return record;
+        }
+        SessionId session = command instanceof Command.CloseSession close && isDone
+                ? close.sessionId()
+                : record.client().session();
+        return TenantRecords.marked(record, before, session);
+    }
+
+    private Stream<AuditRecord> unmarked(MachineState before, Applied applied) {
         Command command = applied.envelope().command();
         Client client = client(before, applied);
         if (client == null) {
-            return List.of();
+            return Stream.empty();
         }
         if (applied.result() instanceof Result.Failure failure) {
             // The ensemble's own failed commands are not recorded: a failed expiry, for example, only means that a
             // client returned just in time.
-            return client.isService() ? List.of() : List.of(rejected(applied, client, failure));
+            return client.isService() ? Stream.empty() : Stream.of(rejected(applied, client, failure));
         }
         String operation = operation(applied.envelope());
         return switch (command) {
             case Command.Create _, Command.Delete _, Command.SetData _, Command.Multi _, Command.PublishConfig _ ->
                 ofChanges(applied, client);
             case Command.DeleteTree _ ->
-                records(
+                single(
                         applied,
                         client,
                         operation,
                         List.of(command.target()),
                         applied.changes().size() + " znodes");
             case Command.Add _, Command.SetAcl _, Command.SetQuota _ ->
-                records(applied, client, operation, List.of(command.target()), "");
-            case Command.ChangeAccess change -> ofAccess(before, applied, client, change.edits());
+                single(applied, client, operation, List.of(command.target()), "");
+            case Command.ChangeAccess change -> ofAccess(before, applied, client, change.edits()).stream();
             case Command.Move move -> {
                 MoveProgress to = move.to();
                 String detail = (to.isFinished() ? "finished" : "begun") + " at ZooKeeper's zxid " + to.sourceZxid();
                 boolean isNotable = !applied.next().move().equals(before.move()) && (to.isFinished() || to.step() == 1);
-                yield isNotable ? records(applied, client, operation, List.of(), detail) : List.of();
+                yield isNotable ? single(applied, client, operation, List.of(), detail) : Stream.empty();
             }
             case Command.MoveTenant move -> {
                 String detail = move.step().name().toLowerCase(Locale.ROOT) + " " + move.tenant();
                 boolean isNotable =
                         applied.next().access().version() != before.access().version();
-                yield isNotable ? records(applied, client, operation, List.of(), detail) : List.of();
+                yield isNotable ? single(applied, client, operation, List.of(), detail) : Stream.empty();
             }
             case Command.RaiseFeatureLevel(int level) -> {
                 String detail = "level " + level;
                 // Only a client's request is recorded. The leader itself raises the level only at bootstrap, or to
                 // the baseline.
-                yield client.isService() ? List.of() : records(applied, client, operation, List.of(), detail);
+                yield client.isService() ? Stream.empty() : single(applied, client, operation, List.of(), detail);
             }
             case Command.OpenSession _, Command.AttachSession _ -> withChangedPaths(applied, client, operation, "");
             case Command.CloseSession close ->
                 isRepeatedKill(before, applied, close)
-                        ? List.of()
+                        ? Stream.empty()
                         : withChangedPaths(applied, client, operation, detail(before, close));
             case Command.Linger linger ->
                 withChangedPaths(applied, client, operation, "kept for " + linger.lingerMs() + " ms");
             case Command.Reap reap -> withChangedPaths(applied, client, operation, detail(before, reap));
-            case Command.Check _, Command.CheckNotExists _, Command.ReadStat _, Command.ReadData _ -> List.of();
-            case Command.ReadChildren _, Command.JoinTenant _, Command.Barrier _ -> List.of();
-            case Command.ReplaceSessionSecret _ -> List.of();
+            case Command.Check _, Command.CheckNotExists _, Command.ReadStat _, Command.ReadData _ -> Stream.empty();
+            case Command.ReadChildren _, Command.JoinTenant _, Command.Barrier _ -> Stream.empty();
+            case Command.ReplaceSessionSecret _ -> Stream.empty();
         };
     }
 
-    private List<AuditRecord> withChangedPaths(Applied applied, Client client, String operation, String detail) {
-        List<String> paths =
-                applied.changes().stream().map(change -> change.path().value()).toList();
-        return records(applied, client, operation, paths, detail);
+    private Stream<AuditRecord> withChangedPaths(Applied applied, Client client, String operation, String detail) {
+        return PathGroups.of(applied.changes()).map(paths -> record(applied, client, operation, paths, detail));
     }
 
     /** Each tenant's edits get separate records, which the tenant's owners may read in full. */
@@ -163,22 +158,21 @@ public record ChangeRecords(String member) {
         };
     }
 
-    private List<AuditRecord> ofChanges(Applied applied, Client client) {
+    private Stream<AuditRecord> ofChanges(Applied applied, Client client) {
         List<Change> changes = applied.changes();
         if (changes.size() == 1) {
             Change only = changes.getFirst();
-            return List.of(
-                    record(applied, client, operation(only), List.of(only.path().value()), ""));
+            return single(applied, client, operation(only), List.of(only.path().value()), "");
         }
-        Map<String, List<String>> pathsByOperation = new LinkedHashMap<>();
+        Map<String, List<Change>> byOperation = new LinkedHashMap<>();
         for (Change change : changes) {
-            pathsByOperation
+            byOperation
                     .computeIfAbsent(operation(change), first -> new ArrayList<>())
-                    .add(change.path().value());
+                    .add(change);
         }
-        List<AuditRecord> records = new ArrayList<>();
-        pathsByOperation.forEach((operation, paths) -> records.addAll(records(applied, client, operation, paths, "")));
-        return Collections.unmodifiableList(records);
+        return byOperation.entrySet().stream()
+                .flatMap(same ->
+                        PathGroups.of(same.getValue()).map(paths -> record(applied, client, same.getKey(), paths, "")));
     }
 
     private static String operation(Change change) {
@@ -303,17 +297,9 @@ public record ChangeRecords(String member) {
                 why);
     }
 
-    private List<AuditRecord> records(
+    private Stream<AuditRecord> single(
             Applied applied, Client client, String operation, List<String> paths, String detail) {
-        if (paths.size() <= PATHS_MAX) {
-            return List.of(record(applied, client, operation, paths, detail));
-        }
-        List<AuditRecord> records = new ArrayList<>();
-        for (int from = 0; from < paths.size(); from += PATHS_MAX) {
-            List<String> part = paths.subList(from, Math.min(paths.size(), from + PATHS_MAX));
-            records.add(record(applied, client, operation, part, detail));
-        }
-        return Collections.unmodifiableList(records);
+        return Stream.of(record(applied, client, operation, paths, detail));
     }
 
     private AuditRecord record(Applied applied, Client client, String operation, List<String> paths, String detail) {

@@ -5,7 +5,6 @@ import io.grove.machine.MachineState;
 import io.grove.tree.Caller;
 import io.grove.tree.Permission;
 import io.grove.tree.Znode;
-import java.util.List;
 
 /** Marks the records about znodes that an ACL protects, because the audit log outlives the ACLs. */
 public final class ProtectedRecords {
@@ -13,20 +12,17 @@ public final class ProtectedRecords {
 
     /** The record of a request that has changed nothing. */
     public static AuditRecord marked(AuditRecord record, MachineState state) {
-        return marked(List.of(record), state, state).getFirst();
+        return marked(record, state, state);
     }
 
-    /** The records of a command that led from one state to the other. */
-    static List<AuditRecord> marked(List<AuditRecord> records, MachineState before, MachineState after) {
+    /** A record of a command that led from one state to the other. */
+    static AuditRecord marked(AuditRecord record, MachineState before, MachineState after) {
         if (!before.tree().isProtected() && !after.tree().isProtected()) {
-            return records;
+            return record;
         }
-        return records.stream()
-                .map(record ->
-                        record.paths().stream().anyMatch(path -> isProtected(before, path) || isProtected(after, path))
-                                ? record.markedProtected()
-                                : record)
-                .toList();
+        return record.paths().stream().anyMatch(path -> isProtected(before, path) || isProtected(after, path))
+                ? record.markedProtected()
+                : record;
     }
 
     /** Whether an ACL on the way to a path, which need not be valid, keeps some clients from reading. */
