@@ -110,6 +110,7 @@ final class ChangeList implements Replay.Listener {
         if (withoutEvent != null) {
             paths.add(withoutEvent);
         }
+        boolean isListed = false;
         for (ZnodePath path : paths) {
             if (path.isWithin(top) && path.depth() - top.depth() <= depth) {
                 var who = sender != null ? sender : ChangeRecords.client(before, applied);
@@ -120,8 +121,13 @@ final class ChangeList implements Replay.Listener {
                     heldBytes += ENTRY_BYTES + path.value().length() + length(change.before()) + length(change.after());
                 }
             }
+            if (heldBytes > HELD_BYTES_MAX) {
+                isListed = true;
+                flush();
+            }
         }
-        if (heldBytes > HELD_BYTES_MAX) {
+        // A command is listed completely or not at all, because a replay after a rewind skips it as a whole.
+        if (isListed) {
             hasPassedListed |= listed == null;
             listed = Mark.of(-1, next);
             flush();

@@ -11,9 +11,14 @@ import io.grove.history.Moment;
 import io.grove.machine.Applied;
 import io.grove.machine.CoordinationMachine;
 import io.grove.machine.MachineState;
+import io.grove.testing.Memory;
+import io.grove.testing.States;
 import io.grove.tree.ZnodePath;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -24,10 +29,12 @@ class ChangeListTest implements Past.Timeline {
 
     private final List<Long> zxids = new ArrayList<>();
     private final List<String> gaps = new ArrayList<>();
-    private final ChangeList list = new ChangeList(ZnodePath.ROOT, 0, Moment.ofZxid(0), Moment.LATEST, this, null);
+    private final ChangeList list = new ChangeList(ZnodePath.ROOT, 1, Moment.ofZxid(0), Moment.LATEST, this, null);
+    private Consumer<Past.Entry> onChange = _ -> {};
 
     @Override
     public boolean changed(Past.Entry entry) {
+        onChange.accept(entry);
         return zxids.add(entry.zxid());
     }
 
@@ -70,6 +77,26 @@ class ChangeListTest implements Past.Timeline {
 
         assertThat(zxids).isEqualTo(LongStream.rangeClosed(1, WRITES).boxed().toList());
         assertThat(gaps).isEmpty();
+    }
+
+    @Test
+    void aLargeCommandIsListedInPartsAndCompletely() {
+        List<WeakReference<Past.Entry>> entries = new ArrayList<>();
+        onChange = entry -> {
+            entries.add(new WeakReference<>(entry));
+            if (entries.size() == WRITES) {
+                Memory.awaitCollected(entries.getFirst());
+            }
+        };
+        Command commit = new Command.Multi(IntStream.range(0, WRITES)
+                .<Command.Operation>mapToObj(i -> States.create("/" + i, new byte[LARGE]))
+                .toList());
+
+        list.applied(
+                MachineState.EMPTY,
+                CoordinationMachine.apply(MachineState.EMPTY, 1, CommandEnvelope.ofEnsemble(commit)));
+
+        assertThat(entries).hasSize(WRITES);
     }
 
     @Test
