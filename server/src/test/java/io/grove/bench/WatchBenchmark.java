@@ -48,8 +48,8 @@ public class WatchBenchmark extends CoreBenchmark {
             scatteredTable.add(client, new Watch(1, new ZnodePath("/app/config/w" + i), mode));
             herdTable.add(client, new Watch(1, new ZnodePath("/app/config/w0"), mode));
         }
-        scattered = new WatchMatcher(scatteredTable);
-        herd = new WatchMatcher(herdTable);
+        scattered = new WatchMatcher(scatteredTable, Long.MAX_VALUE);
+        herd = new WatchMatcher(herdTable, Long.MAX_VALUE);
     }
 
     /** Each client watches a different znode, and no client watches the changed znode. */

@@ -84,7 +84,12 @@ public final class MemberCore {
         RootHistory roots = new RootHistory(ports.ticker(), config);
         ChangeHistory.Limits historyLimits = new ChangeHistory.Limits(
                 config.get(Settings.HISTORY_CHANGES_MAX), config.get(Settings.HISTORY_BYTES_MAX));
-        state = new LocalState(watches, new ChangeHistory(historyLimits, roots::view), roots, ports.ticker());
+        state = new LocalState(
+                watches,
+                new ChangeHistory(historyLimits, roots::view),
+                roots,
+                ports.ticker(),
+                config.get(Settings.OUTBOXES_BYTES_MAX));
         clock = new LogClock(ports.ticker());
         clockMonitor = new ClockMonitor(ports.ticker());
         writes = new WritePath(

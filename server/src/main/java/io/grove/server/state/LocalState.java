@@ -75,11 +75,11 @@ public final class LocalState implements AppliedListener {
     private long waitsCount;
     private int lastReceivers;
 
-    /** An empty state. */
-    public LocalState(WatchTable watches, ChangeHistory history, RootHistory roots, Ticker ticker) {
+    /** An empty state. {@code eventBytesMax} limits the events of one command; see {@link WatchMatcher}. */
+    public LocalState(WatchTable watches, ChangeHistory history, RootHistory roots, Ticker ticker, long eventBytesMax) {
         this.replayLimiter = new ReplayRateLimiter(ticker);
         this.watches = watches;
-        this.matcher = new WatchMatcher(watches);
+        this.matcher = new WatchMatcher(watches, eventBytesMax);
         this.history = history;
         this.roots = roots;
     }

@@ -110,7 +110,7 @@ public final class RootHistory {
             replaced += copiedBytes(change.path());
             if (change instanceof Change.NodeDeleted) {
                 // Also count the path, which is stored with the deleted znode's last ACL.
-                replaced += (long) Character.BYTES * change.path().value().length();
+                replaced += (long) Character.BYTES * change.path().length();
             }
         }
         return replaced;

@@ -93,20 +93,27 @@ public final class ChangeHistory {
         roots.forEach(root -> ofTenants.put(root, new RecentChanges(afterZxid)));
     }
 
-    /** Adds the changes of a command; zxids come in order. */
+    /**
+     * Adds the changes of a command; zxids come in order. The limits apply after each change, because one command may
+     * have far more changes than the history can keep.
+     */
     public void record(long zxid, List<Change> changes) {
-        if (changes.isEmpty()) {
-            return;
-        }
         boolean isOfOnePart = changes.size() == 1 || ofTenants.isEmpty();
         for (int i = 0; i < changes.size(); i++) {
             Change change = changes.get(i);
             RecentChanges part = partAt(change.path());
-            part.add(zxid, lastChanges.record(zxid, change, isOfOnePart ? 0 : i));
-            grow(change, 1);
-            compare(part);
+            // Once a part has dropped changes of this command, it has no use for the others.
+            if (part.droppedZxid() < zxid) {
+                part.add(zxid, lastChanges.record(zxid, change, isOfOnePart ? 0 : i));
+                grow(change, 1);
+                compare(part);
+                dropBeyondLimits();
+            }
         }
         recorded += changes.size();
+    }
+
+    private void dropBeyondLimits() {
         while (size > limits.changesMax() || bytes > limits.bytesMax()) {
             if (largest.size() == 0 || (++drops % DROPS_PER_SEARCH == 0 && !holdsMost(largest))) {
                 largest = rest;
@@ -304,7 +311,8 @@ public final class ChangeHistory {
         if (!lastChanges.hasAfter(fromZxid, watch)) {
             return new Replay(List.of(), false);
         }
-        EventFrame missed = new EventFrame(sink, eventsMax);
+        EventFrame frame = new EventFrame(sink, eventsMax);
+        List<WatchEvent> missed = new ArrayList<>();
         Iterator<IndexedChange> changes = inOrder(
                         parts, fromZxid, false, change -> change.path().isWithin(watch.path()))
                 .iterator();
@@ -319,23 +327,25 @@ public final class ChangeHistory {
                     if (policy.isBeforeArrival(watchable.path(), at)) {
                         return resync(zxid, watch);
                     }
-                    missed.add(at, watchable, states.apply(at), FiredWatches.of(List.of(watch)));
+                    WatchEvent event = frame.next(at, watchable, states.apply(at), FiredWatches.of(List.of(watch)));
+                    if (event != null) {
+                        missed.add(event);
+                    }
                 }
-                if (missed.lacksDataOfLaterWrite() && sink.resumesInPages()) {
-                    List<WatchEvent> earlier = missed.events().stream()
-                            .filter(event -> event.zxid() < at)
-                            .toList();
+                if (frame.lacksDataOfLaterWrite() && sink.resumesInPages()) {
+                    List<WatchEvent> earlier =
+                            missed.stream().filter(event -> event.zxid() < at).toList();
                     return new Replay(earlier, false, true);
                 }
-                if (missed.isOverfull()) {
+                if (frame.isOverfull()) {
                     return resync(zxid, watch);
                 }
                 if (watch.mode().isOneShot()) {
-                    return new Replay(missed.events(), true);
+                    return new Replay(missed, true);
                 }
             }
         }
-        return new Replay(missed.events(), false);
+        return new Replay(missed, false);
     }
 
     /** Whether a later ACL hides an event. It hides no RESYNC, which makes a cache drop what it may no longer read. */

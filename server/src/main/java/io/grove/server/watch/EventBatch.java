@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EventBatch {
     private static final long BATCH_BYTES = 96;
-    private static final long REFERENCE_BYTES = 4;
 
     private final long zxid;
     private final List<WatchEvent> events;
@@ -50,8 +49,7 @@ public final class EventBatch {
         long ownBytes = 0;
         for (WatchEvent event : events) {
             wholeBytes += event.bytesWithNode();
-            // An event without watch ids is the same object in all batches, so it counts among the contents.
-            ownBytes += REFERENCE_BYTES + (event.watchIds().isEmpty() ? 0 : event.objectBytes());
+            ownBytes += event.listedBytes();
         }
         this.messageBytes = wholeBytes;
         this.memory = new Memory(BATCH_BYTES + (contents == null ? wholeBytes : ownBytes), contents);
@@ -77,7 +75,7 @@ public final class EventBatch {
         long bytes = 0;
         for (List<WatchEvent> events : lists) {
             for (WatchEvent event : events) {
-                bytes += counted.add(event.path()) ? event.path().value().length() : 0;
+                bytes += counted.add(event.path()) ? event.path().length() : 0;
                 bytes += event.watchIds().isEmpty() && counted.add(event) ? event.objectBytes() : 0;
                 byte[] data = event.node() == null ? null : event.node().data();
                 bytes += data != null && counted.add(data) ? data.length : 0;

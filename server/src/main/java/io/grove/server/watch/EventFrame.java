@@ -4,13 +4,11 @@ import io.grove.server.history.KeptState;
 import io.grove.tree.Permission;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events that a sink (a client's stream) receives together. Their number is limited to what fits into a message; a
- * sink with more events gets RESYNC instead.
+ * Builds the events that a sink (a client's stream) receives together. Their number is limited to what fits into a
+ * message; a sink with more events gets RESYNC instead.
  *
  * <p>The znodes in them have their own limit, beyond which they are left out: a commit that sets one large znode
  * thousands of times has thousands of events, each with all its data. A znode is also left out if the sink's caller may
@@ -19,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class EventFrame {
     private final WatchSink sink;
     private final int eventsMax;
-    private final List<WatchEvent> events = new ArrayList<>();
+    private int events;
+    private long firstZxid = Long.MAX_VALUE;
     private long bytesLeft;
     private long nodeBytesLeft;
     private boolean isOverfull;
@@ -33,12 +32,13 @@ final class EventFrame {
     }
 
     /**
-     * Adds an event.
+     * Counts the next event and returns it; null if the frame is overfull.
      *
      * @param state the state after the write with this zxid, null if it is no longer kept
      * @param fired the watches that match it
      */
-    void add(long zxid, WatchableChange watchable, @Nullable KeptState state, FiredWatches fired) {
+    @Nullable
+    WatchEvent next(long zxid, WatchableChange watchable, @Nullable KeptState state, FiredWatches fired) {
         WatchEvent event = new WatchEvent(
                 zxid,
                 watchable.type(),
@@ -46,13 +46,16 @@ final class EventFrame {
                 fired.ids(),
                 state == null ? null : find(zxid, state, watchable.path(), fired));
         bytesLeft -= event.bytes();
-        isOverfull |= bytesLeft < 0 || events.size() == eventsMax || watchable.type() == WatchEventType.RESYNC;
-        if (!isOverfull) {
-            events.add(event);
+        isOverfull |= bytesLeft < 0 || events == eventsMax || watchable.type() == WatchEventType.RESYNC;
+        if (isOverfull) {
+            return null;
         }
+        events++;
+        firstZxid = Math.min(firstZxid, zxid);
+        return event;
     }
 
-    /** Whether some of the added events are missing here. */
+    /** Whether an event did not fit. */
     boolean isOverfull() {
         return isOverfull;
     }
@@ -62,10 +65,6 @@ final class EventFrame {
         return lacksDataOfLaterWrite;
     }
 
-    List<WatchEvent> events() {
-        return events;
-    }
-
     private @Nullable EventNode find(long zxid, KeptState kept, ZnodePath path, FiredWatches fired) {
         Znode znode = fired.withStat() ? kept.state().tree().find(path) : null;
         if (znode == null || !kept.allows(kept.accessOf(sink.caller()), Permission.READ, path, znode)) {
@@ -73,7 +72,7 @@ final class EventFrame {
         }
         int bytes = fired.withData() ? znode.dataLength() : 0;
         if (bytes > nodeBytesLeft) {
-            lacksDataOfLaterWrite |= !events.isEmpty() && events.getFirst().zxid() < zxid;
+            lacksDataOfLaterWrite |= firstZxid < zxid;
             return null;
         }
         nodeBytesLeft -= bytes;

@@ -107,7 +107,7 @@ final class RecentChanges {
             case Change.OfChildren child -> bytes(child.parentAcl());
             case Change.AclChanged changed -> bytes(changed.oldAcl());
         };
-        return CHANGE_BYTES + change.path().value().length() + bytes(change.acl()) + otherAclBytes;
+        return CHANGE_BYTES + change.path().length() + bytes(change.acl()) + otherAclBytes;
     }
 
     /**

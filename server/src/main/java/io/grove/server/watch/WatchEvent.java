@@ -20,6 +20,8 @@ public record WatchEvent(
         ZnodePath path,
         List<Long> watchIds,
         @Nullable EventNode node) {
+    static final long REFERENCE_BYTES = 4;
+
     private static final long EVENT_BYTES = 48;
     private static final long WATCH_ID_BYTES = 24;
     private static final long NODE_BYTES = 112;
@@ -31,18 +33,23 @@ public record WatchEvent(
 
     /** The event's estimated size without the znode. The size is similar on the heap and on the wire. */
     public long bytes() {
-        return EVENT_BYTES + path.value().length() + WATCH_ID_BYTES * watchIds.size();
+        return EVENT_BYTES + path.length() + WATCH_ID_BYTES * watchIds.size();
     }
 
     /** The event's estimated size with the znode. */
     public long bytesWithNode() {
         byte[] data = node == null ? null : node.data();
-        return objectBytes() + path.value().length() + (data == null ? 0 : data.length);
+        return objectBytes() + path.length() + (data == null ? 0 : data.length);
     }
 
     /** The event's estimated size without its path and data, which other events may share. */
     long objectBytes() {
         return EVENT_BYTES + WATCH_ID_BYTES * watchIds.size() + (node == null ? 0 : NODE_BYTES);
+    }
+
+    /** What the event adds to each list that has it. An event without watch ids is the same object in all lists. */
+    long listedBytes() {
+        return REFERENCE_BYTES + (watchIds.isEmpty() ? 0 : objectBytes());
     }
 
     /** A RESYNC event for all watches of a sink without watch ids. */

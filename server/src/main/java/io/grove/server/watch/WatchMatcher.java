@@ -24,14 +24,22 @@ public final class WatchMatcher {
     private static final int UNNUMBERED_EVENTS_MAX = 2_000_000;
 
     private final WatchTable table;
+    private final long numberedBytesMax;
     private final int unnumberedEventsMax;
 
-    public WatchMatcher(WatchTable table) {
-        this(table, UNNUMBERED_EVENTS_MAX);
+    /**
+     * A matcher for the watches of a table.
+     *
+     * @param numberedBytesMax the most memory that the events of one command may take in total for sinks whose watches
+     *     have ids; sinks with the same events count once
+     */
+    public WatchMatcher(WatchTable table, long numberedBytesMax) {
+        this(table, numberedBytesMax, UNNUMBERED_EVENTS_MAX);
     }
 
-    WatchMatcher(WatchTable table, int unnumberedEventsMax) {
+    WatchMatcher(WatchTable table, long numberedBytesMax, int unnumberedEventsMax) {
         this.table = table;
+        this.numberedBytesMax = numberedBytesMax;
         this.unnumberedEventsMax = unnumberedEventsMax;
     }
 
@@ -45,7 +53,8 @@ public final class WatchMatcher {
         if (table.count() == 0 || changes.isEmpty()) {
             return Map.of();
         }
-        Deliveries deliveries = new Deliveries(after, unnumberedEventsMax);
+        Deliveries deliveries =
+                new Deliveries(after, numberedBytesMax, unnumberedEventsMax * WatchEvent.REFERENCE_BYTES);
         for (Change change : changes) {
             for (WatchableChange watchable : WatchableChange.of(change)) {
                 deliveries.add(watchable, fired(watchable));

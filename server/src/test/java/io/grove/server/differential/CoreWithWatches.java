@@ -25,7 +25,7 @@ import java.util.function.Supplier;
 final class CoreWithWatches implements Target {
     private final GroveCore core = new GroveCore(false);
     private final WatchTable table = new WatchTable();
-    private final WatchMatcher matcher = new WatchMatcher(table);
+    private final WatchMatcher matcher = new WatchMatcher(table, Long.MAX_VALUE);
     private final Map<String, Session> sessions = new TreeMap<>(Map.of(Step.MAIN, new Session(Step.MAIN)));
     private long lastWatchId;
 

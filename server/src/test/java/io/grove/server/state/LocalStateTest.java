@@ -27,7 +27,8 @@ class LocalStateTest {
             new WatchTable(),
             new ChangeHistory(new ChangeHistory.Limits(10, 10_000), roots::view),
             roots,
-            new SystemTicker());
+            new SystemTicker(),
+            Long.MAX_VALUE);
     private final TestSink sink = new TestSink(Caller.ANONYMOUS);
 
     @Test

@@ -13,6 +13,8 @@ import io.grove.tree.Caller;
 import io.grove.tree.Identity;
 import io.grove.tree.Permission;
 import io.grove.tree.ZnodePath;
+import java.util.AbstractList;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -62,6 +64,28 @@ class ChangeHistoryTest {
         assertThat(history.size()).isZero();
         assertThat(replay(all, 6, 7)).containsExactly("RE / [1]");
         assertThat(replay(all, 7, 7)).isEmpty();
+    }
+
+    @Test
+    void staysWithinItsLimitsWhileItRecordsALargeCommand() {
+        List<Integer> sizes = new ArrayList<>();
+
+        history.record(7, new AbstractList<>() {
+            @Override
+            public Change get(int index) {
+                sizes.add(history.size());
+                return change("delete /" + index);
+            }
+
+            @Override
+            public int size() {
+                return 102;
+            }
+        });
+
+        assertThat(sizes).allMatch(size -> size <= 3);
+        assertThat(history.size()).isZero();
+        assertThat(replay(all, 6, 7)).containsExactly("RE / [1]");
     }
 
     @Test

@@ -42,7 +42,8 @@ class PolicyChangeTest {
             new WatchTable(),
             new ChangeHistory(new ChangeHistory.Limits(10, 10_000), roots::view),
             roots,
-            new SystemTicker());
+            new SystemTicker(),
+            Long.MAX_VALUE);
     private final TestSink sink = new TestSink(Caller.ANONYMOUS.with(ANN));
 
     @BeforeEach

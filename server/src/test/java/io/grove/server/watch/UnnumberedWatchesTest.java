@@ -71,7 +71,8 @@ class UnnumberedWatchesTest {
     void aWriteWithTooManyEventsEndsTheStreamsInsteadOfFillingTheHeap() {
         watchAll(10, 20);
 
-        Map<WatchSink, List<WatchEvent>> events = new WatchMatcher(table, 19).match(MachineState.EMPTY, changes(20));
+        Map<WatchSink, List<WatchEvent>> events =
+                new WatchMatcher(table, Long.MAX_VALUE, 19).match(MachineState.EMPTY, changes(20));
 
         assertThat(events.values())
                 .isNotEmpty()
@@ -82,7 +83,8 @@ class UnnumberedWatchesTest {
     void theEventsOfSinksWithTheSameWatchesCountOnce() {
         watchAll(10, 20);
 
-        Map<WatchSink, List<WatchEvent>> events = new WatchMatcher(table, 20).match(MachineState.EMPTY, changes(20));
+        Map<WatchSink, List<WatchEvent>> events =
+                new WatchMatcher(table, Long.MAX_VALUE, 20).match(MachineState.EMPTY, changes(20));
 
         assertThat(events.values()).hasSize(10).allMatch(ofSink -> ofSink.size() == 20);
     }
@@ -103,7 +105,8 @@ class UnnumberedWatchesTest {
             watched.get(sink).forEach(path -> table.add(sink, new Watch(1, path, WatchMode.ONE_SHOT_DATA)));
         }
 
-        Map<WatchSink, List<WatchEvent>> events = new WatchMatcher(table).match(MachineState.EMPTY, changes(30));
+        Map<WatchSink, List<WatchEvent>> events =
+                new WatchMatcher(table, Long.MAX_VALUE).match(MachineState.EMPTY, changes(30));
 
         watched.forEach((sink, paths) -> assertThat(events.getOrDefault(sink, List.of()))
                 .map(WatchEvent::path)

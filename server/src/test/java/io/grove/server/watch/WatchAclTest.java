@@ -44,7 +44,7 @@ class WatchAclTest {
     private static final WatchFilter WITH_DATA = new WatchFilter(Set.of(), OptionalInt.empty(), false, true);
 
     private final WatchTable table = new WatchTable();
-    private final WatchMatcher matcher = new WatchMatcher(table);
+    private final WatchMatcher matcher = new WatchMatcher(table, Long.MAX_VALUE);
     private final TreeMap<Long, MachineState> states = new TreeMap<>();
     private final Deletions deleted = new Deletions();
     private final ChangeHistory history = new ChangeHistory(new ChangeHistory.Limits(10_000, 1_000_000), this::view);

@@ -26,7 +26,7 @@ class WatchMatrixTest {
             MachineState.restored(ZnodeTree.initial(), SessionTable.empty(), QuotaTable.EMPTY, ZXID, 0);
 
     private final WatchTable table = new WatchTable();
-    private final WatchMatcher matcher = new WatchMatcher(table);
+    private final WatchMatcher matcher = new WatchMatcher(table, Long.MAX_VALUE);
     private final TestSink sink = new TestSink();
 
     @ParameterizedTest(name = "{0} on {1}: {2} -> {3}")

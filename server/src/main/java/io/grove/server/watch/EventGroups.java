@@ -4,38 +4,42 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the events of one command for sinks whose watches have no ids. Sinks that have received the same events so
- * far form a group with one list, so a thousand watchers of a thousand znodes need one list and not a thousand.
+ * Collects the events of one command in limited memory. Sinks that have received the same events so far form a group
+ * with one list, so a thousand watchers of a thousand znodes need one list and not a thousand.
  */
-final class UnnumberedEvents {
+final class EventGroups {
     private final Map<WatchSink, Group> groups = new LinkedHashMap<>();
-    /** The group of the sinks without an event. Its size is unknown, so its list is never extended. */
-    private final Group empty = new Group(List.of());
-    /** The group of the sinks whose events exceeded the limit. */
-    private final Group resync;
 
-    private int entriesLeft;
+    /** The group of the sinks without an event. Its size is unknown, so its list is never extended. */
+    private final Group empty = new Group(List.of(), 0);
+
+    /** The group of the sinks whose events exceeded the limit. */
+    private final Group overflow = new Group(List.of(), 0);
+
+    private long bytesLeft;
 
     private static final class Group {
         private final List<WatchEvent> events;
+        private long bytes;
         private int size;
 
         // Used only while an event is added: how many sinks of this group receive it, and their group afterwards.
         private int receivers;
         private @Nullable Group next;
 
-        Group(List<WatchEvent> events) {
+        Group(List<WatchEvent> events, long bytes) {
             this.events = events;
+            this.bytes = bytes;
         }
     }
 
-    /** {@code entriesMax} limits the total length of the lists. Beyond it, a sink gets RESYNC instead of its events. */
-    UnnumberedEvents(long zxid, int entriesMax) {
-        this.resync = new Group(List.of(WatchEvent.resyncOfAll(zxid)));
-        this.entriesLeft = entriesMax;
+    /** {@code bytesMax} limits the {@linkplain WatchEvent#listedBytes size} of all lists together. */
+    EventGroups(long bytesMax) {
+        this.bytesLeft = bytesMax;
     }
 
     /** Adds an event for each of these sinks. */
@@ -60,18 +64,26 @@ final class UnnumberedEvents {
     /** The group for those sinks of a group that receive an event: the same group if all of them do. */
     private Group extended(Group group, WatchEvent event) {
         boolean isWhole = group != empty && group.receivers == group.size;
-        int entries = isWhole ? 1 : group.events.size() + 1;
-        if (group == resync || entries > entriesLeft) {
-            return resync;
+        long bytes = event.listedBytes() + (isWhole ? 0 : group.bytes);
+        if (group == overflow || bytes > bytesLeft) {
+            return overflow;
         }
-        entriesLeft -= entries;
-        Group next = isWhole ? group : new Group(new ArrayList<>(group.events));
+        bytesLeft -= bytes;
+        Group next = isWhole ? group : new Group(new ArrayList<>(group.events), group.bytes);
         next.events.add(event);
+        next.bytes += event.listedBytes();
         return next;
     }
 
-    /** Puts each sink's list into a map. */
-    void putInto(Map<WatchSink, List<WatchEvent>> events) {
-        groups.forEach((sink, group) -> events.put(sink, group.events));
+    /** The sinks for which an event was added. */
+    Set<WatchSink> sinks() {
+        return groups.keySet();
+    }
+
+    /** A sink's events, in the list that its group shares; null if they exceeded the limit. */
+    @Nullable
+    List<WatchEvent> of(WatchSink sink) {
+        Group group = groups.getOrDefault(sink, empty);
+        return group == overflow ? null : group.events;
     }
 }
