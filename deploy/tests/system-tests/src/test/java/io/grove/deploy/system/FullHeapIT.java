@@ -1,7 +1,9 @@
 package io.grove.deploy.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.ByteString;
 import io.grove.Grove;
 import io.grove.client.BlockingGrove;
 import io.grove.client.ClientConfig;
@@ -44,6 +46,11 @@ class FullHeapIT {
     private static final int CLIENTS = 12;
     private static final int LARGE = 1 << 20;
     private static final int REWRITES_MIN = 4;
+    private static final int SESSIONS = 2_400;
+
+    /** ZooKeeper's opcode. */
+    private static final int CREATE = 1;
+
     private static final CreateOptions NEXT =
             CreateOptions.persistentSequential().withParents(CreateParents.PERSISTENT);
 
@@ -188,6 +195,49 @@ class FullHeapIT {
             case 1 -> Collections.nCopies(2_000, Operation.create(prefix, null, NEXT));
             default -> Collections.nCopies(50, Operation.create(prefix + "한".repeat(4_000), null, NEXT));
         };
+    }
+
+    /** Each expiry copies the 2,045 znodes above its ephemeral, and a thousand expiries share one log entry. */
+    @Test
+    void sessionsWithDeepEphemeralsExpireTogetherAndTheMemberStartsFromThatLog() throws Exception {
+        String parent = "/a".repeat(2_045);
+        try (LocalEnsemble ensemble = ensemble(1, "--snapshot.log.bytes=1024MiB")) {
+            startAll(ensemble);
+            try (GroveClient client = connect(ensemble)) {
+                for (int end = 2; end <= parent.length(); end += 2) {
+                    client.blocking().create(parent.substring(0, end), null);
+                }
+            }
+            for (int i = 0; i < SESSIONS; i++) {
+                try (RawCalls calls = new RawCalls(ensemble.layout().member("m1"))) {
+                    assertThat(calls.zookeeper(CREATE, ephemeral(parent + "/" + i)))
+                            .isEqualTo(RawCalls.OK);
+                }
+            }
+
+            // A restart renews all sessions at the same moment.
+            ensemble.kill("m1");
+            startAll(ensemble);
+            awaitNoChildren(ensemble, parent);
+            ensemble.kill("m1");
+            startAll(ensemble);
+
+            awaitNoChildren(ensemble, parent);
+            assertThat(log("m1")).doesNotContain("OutOfMemoryError");
+        }
+    }
+
+    /** The body of ZooKeeper's request to create an empty ephemeral that is open to everyone. */
+    private static ByteString ephemeral(String path) {
+        return Wire.jute(path, 0, 1, 31, "world", "anyone", 1);
+    }
+
+    private static void awaitNoChildren(LocalEnsemble ensemble, String parent) {
+        try (GroveClient client = connect(ensemble)) {
+            await().atMost(Duration.ofMinutes(3))
+                    .pollInterval(Duration.ofSeconds(1))
+                    .until(() -> client.blocking().children(parent).isEmpty());
+        }
     }
 
     /** The parameter decides whether the data is in a snapshot, or only in the log. */
