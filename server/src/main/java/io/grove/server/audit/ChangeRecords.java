@@ -38,7 +38,9 @@ public record ChangeRecords(String member) {
 
     /** Passes the records to the sink, each as soon as it is built; none if the command made no user-visible change. */
     void write(MachineState before, Applied applied, Consumer<AuditRecord> sink) {
-        unmarked(before, applied).forEach(record -> sink.accept(marked(record, before, applied)));
+        for (AuditRecord record : unmarked(before, applied)) {
+            sink.accept(marked(record, before, applied));
+        }
     }
 
     private static AuditRecord marked(AuditRecord unmarked, MachineState before, Applied applied) {
@@ -54,16 +56,16 @@ public record ChangeRecords(String member) {
         return TenantRecords.marked(record, before, session);
     }
 
-    private Stream<AuditRecord> unmarked(MachineState before, Applied applied) {
+    private Iterable<AuditRecord> unmarked(MachineState before, Applied applied) {
         Command command = applied.envelope().command();
         Client client = client(before, applied);
         if (client == null) {
-            return Stream.empty();
+            return List.of();
         }
         if (applied.result() instanceof Result.Failure failure) {
             // The ensemble's own failed commands are not recorded: a failed expiry, for example, only means that a
             // client returned just in time.
-            return client.isService() ? Stream.empty() : Stream.of(rejected(applied, client, failure));
+            return client.isService() ? List.of() : List.of(rejected(applied, client, failure));
         }
         String operation = operation(applied.envelope());
         return switch (command) {
@@ -78,41 +80,48 @@ public record ChangeRecords(String member) {
                         applied.changes().size() + " znodes");
             case Command.Add _, Command.SetAcl _, Command.SetQuota _ ->
                 single(applied, client, operation, List.of(command.target()), "");
-            case Command.ChangeAccess change -> ofAccess(before, applied, client, change.edits()).stream();
+            case Command.ChangeAccess change -> ofAccess(before, applied, client, change.edits());
             case Command.Move move -> {
                 MoveProgress to = move.to();
                 String detail = (to.isFinished() ? "finished" : "begun") + " at ZooKeeper's zxid " + to.sourceZxid();
                 boolean isNotable = !applied.next().move().equals(before.move()) && (to.isFinished() || to.step() == 1);
-                yield isNotable ? single(applied, client, operation, List.of(), detail) : Stream.empty();
+                yield isNotable ? single(applied, client, operation, List.of(), detail) : List.of();
             }
             case Command.MoveTenant move -> {
                 String detail = move.step().name().toLowerCase(Locale.ROOT) + " " + move.tenant();
                 boolean isNotable =
                         applied.next().access().version() != before.access().version();
-                yield isNotable ? single(applied, client, operation, List.of(), detail) : Stream.empty();
+                yield isNotable ? single(applied, client, operation, List.of(), detail) : List.of();
             }
             case Command.RaiseFeatureLevel(int level) -> {
                 String detail = "level " + level;
                 // Only a client's request is recorded. The leader itself raises the level only at bootstrap, or to
                 // the baseline.
-                yield client.isService() ? Stream.empty() : single(applied, client, operation, List.of(), detail);
+                yield client.isService() ? List.of() : single(applied, client, operation, List.of(), detail);
             }
             case Command.OpenSession _, Command.AttachSession _ -> withChangedPaths(applied, client, operation, "");
             case Command.CloseSession close ->
                 isRepeatedKill(before, applied, close)
-                        ? Stream.empty()
+                        ? List.of()
                         : withChangedPaths(applied, client, operation, detail(before, close));
             case Command.Linger linger ->
                 withChangedPaths(applied, client, operation, "kept for " + linger.lingerMs() + " ms");
             case Command.Reap reap -> withChangedPaths(applied, client, operation, detail(before, reap));
-            case Command.Check _, Command.CheckNotExists _, Command.ReadStat _, Command.ReadData _ -> Stream.empty();
-            case Command.ReadChildren _, Command.JoinTenant _, Command.Barrier _ -> Stream.empty();
-            case Command.ReplaceSessionSecret _ -> Stream.empty();
+            case Command.Check _, Command.CheckNotExists _, Command.ReadStat _, Command.ReadData _ -> List.of();
+            case Command.ReadChildren _, Command.JoinTenant _, Command.Barrier _ -> List.of();
+            case Command.ReplaceSessionSecret _ -> List.of();
         };
     }
 
-    private Stream<AuditRecord> withChangedPaths(Applied applied, Client client, String operation, String detail) {
-        return PathGroups.of(applied.changes()).map(paths -> record(applied, client, operation, paths, detail));
+    private Iterable<AuditRecord> withChangedPaths(Applied applied, Client client, String operation, String detail) {
+        return ofGroups(applied, client, PathGroup.divide(operation, applied.changes()), detail);
+    }
+
+    /** Builds each record only when it is requested, because all paths together may not fit in the heap as texts. */
+    private Iterable<AuditRecord> ofGroups(Applied applied, Client client, List<PathGroup> groups, String detail) {
+        return () -> groups.stream()
+                .map(group -> record(applied, client, group.operation(), group.paths(), detail))
+                .iterator();
     }
 
     /** Each tenant's edits get separate records, which the tenant's owners may read in full. */
@@ -158,7 +167,7 @@ public record ChangeRecords(String member) {
         };
     }
 
-    private Stream<AuditRecord> ofChanges(Applied applied, Client client) {
+    private Iterable<AuditRecord> ofChanges(Applied applied, Client client) {
         List<Change> changes = applied.changes();
         if (changes.size() == 1) {
             Change only = changes.getFirst();
@@ -170,9 +179,9 @@ public record ChangeRecords(String member) {
                     .computeIfAbsent(operation(change), first -> new ArrayList<>())
                     .add(change);
         }
-        return byOperation.entrySet().stream()
-                .flatMap(same ->
-                        PathGroups.of(same.getValue()).map(paths -> record(applied, client, same.getKey(), paths, "")));
+        List<PathGroup> groups = new ArrayList<>();
+        byOperation.forEach((operation, same) -> groups.addAll(PathGroup.divide(operation, same)));
+        return ofGroups(applied, client, groups, "");
     }
 
     private static String operation(Change change) {
@@ -297,9 +306,9 @@ public record ChangeRecords(String member) {
                 why);
     }
 
-    private Stream<AuditRecord> single(
+    private List<AuditRecord> single(
             Applied applied, Client client, String operation, List<String> paths, String detail) {
-        return Stream.of(record(applied, client, operation, paths, detail));
+        return List.of(record(applied, client, operation, paths, detail));
     }
 
     private AuditRecord record(Applied applied, Client client, String operation, List<String> paths, String detail) {

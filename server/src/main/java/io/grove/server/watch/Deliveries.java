@@ -55,7 +55,7 @@ final class Deliveries {
             return;
         }
         WatchableChange watchable = withSharedParent(matched);
-        Map<Variant, Receivers> withIds = new LinkedHashMap<>();
+        Map<Variant, Receivers> withIds = LinkedHashMap.newLinkedHashMap(1);
         List<WatchSink> withoutIds = new ArrayList<>();
         fired.forEach((sink, watches) -> {
             if (!watchable.isVisibleTo(after.state().accessOf(sink.caller()))) {
@@ -106,7 +106,7 @@ final class Deliveries {
         private final EventFrame frame;
 
         /** The watches that have fired, by id, in case they need RESYNC. */
-        private final Map<Long, Watch> concerned = new LinkedHashMap<>(2);
+        private final Map<Long, Watch> concerned = LinkedHashMap.newLinkedHashMap(1);
 
         Delivery(WatchSink sink) {
             this.frame = new EventFrame(sink, EVENTS_PER_COMMAND_MAX);
