@@ -22,7 +22,7 @@ public final class ZooKeeperSettings {
             "1048575",
             1 << 10,
             17 << 20,
-            "Maximum request size of a ZooKeeper client. As in ZooKeeper, a larger request closes the connection."));
+            "Maximum request size of a ZooKeeper client. A larger request fails with BADARGUMENTS."));
 
     public static final Setting<List<String>> WORDS = ROWS.add(ValueForms.words(
             "zookeeper.words",

@@ -6,12 +6,14 @@ import io.grove.command.Feature;
 import io.grove.command.FeatureLevel;
 import io.grove.machine.Dispatch;
 import io.grove.server.config.GroveConfig;
+import io.grove.server.config.Setting;
 import io.grove.server.config.Settings;
 import io.grove.server.request.ClientKind;
 import io.grove.server.request.Credential;
 import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply;
 import io.grove.server.request.Request;
+import io.grove.server.request.RequestWeight;
 import io.grove.server.security.Authenticator;
 import io.grove.tree.Acl;
 import io.grove.tree.AclEntry;
@@ -31,8 +33,10 @@ final class RequestRules {
     /** The longest possible suffix of a sequential znode, for length checks. */
     private static final String SEQUENCE = Long.toString(Long.MAX_VALUE);
 
+    private final GroveConfig config;
     private final int dataBytesMax;
     private final int requestBytesMax;
+    private final int bytesInFlightMax;
     private final Set<String> extensions;
     private final OtherMembers others;
     private final ClientKind kind;
@@ -43,19 +47,15 @@ final class RequestRules {
      * @param extensions schemes of the plug-ins of this member
      */
     RequestRules(GroveConfig config, Set<String> extensions, OtherMembers others) {
-        this(
-                config.get(Settings.DATA_BYTES_MAX),
-                config.get(Settings.REQUEST_BYTES_MAX),
-                extensions,
-                others,
-                ClientKind.GROVE);
+        this(config, extensions, others, ClientKind.GROVE);
     }
 
-    private RequestRules(
-            int dataBytesMax, int requestBytesMax, Set<String> extensions, OtherMembers others, ClientKind kind) {
+    private RequestRules(GroveConfig config, Set<String> extensions, OtherMembers others, ClientKind kind) {
+        this.config = config;
         this.others = others;
-        this.dataBytesMax = dataBytesMax;
-        this.requestBytesMax = requestBytesMax;
+        this.dataBytesMax = config.get(Settings.DATA_BYTES_MAX);
+        this.requestBytesMax = config.get(Settings.REQUEST_BYTES_MAX);
+        this.bytesInFlightMax = config.get(Settings.BYTES_IN_FLIGHT_MAX);
         this.extensions = extensions;
         this.kind = kind;
     }
@@ -66,7 +66,7 @@ final class RequestRules {
 
     /** The rules for clients of this kind. */
     RequestRules of(ClientKind other) {
-        return new RequestRules(dataBytesMax, requestBytesMax, extensions, others, other);
+        return new RequestRules(config, extensions, others, other);
     }
 
     Reply.@Nullable Rejection checkUnary(Request request) {
@@ -90,13 +90,17 @@ final class RequestRules {
                 Reply.Rejection rejection = check(write.command());
                 yield rejection == null ? checkSize(write.command()) : rejection;
             }
-            case Request.Read read -> ReadRules.check(read, this);
+            case Request.Read read -> {
+                Reply.Rejection rejection = ReadRules.check(read, this);
+                yield rejection == null ? checkWeight(read) : rejection;
+            }
+            case Request.RearmWatches rearm -> checkWeight(rearm);
             case Request.AddWatch add ->
                 add.watch().id() == 0
                         ? Reply.Rejection.badArguments("watch_id 0 is not allowed")
                         : checkPath(add.watch().path().value());
             case Request.Malformed malformed -> malformed.rejection();
-            case Request.Sync _, Request.RemoveWatch _, Request.RearmWatches _, Request.FindWatch _ -> null;
+            case Request.Sync _, Request.RemoveWatch _, Request.FindWatch _ -> null;
             case Request.Elsewhere _, Request.WhoAmI _, Request.Authenticate _, Request.Identified _ -> null;
         };
     }
@@ -157,11 +161,17 @@ final class RequestRules {
         if (bytes > othersMax && bytes <= requestBytesMax) {
             return Reply.Rejection.tooLarge("under another member's request.bytes.max, " + what, bytes, othersMax);
         }
-        return checkBytes(what, bytes, requestBytesMax);
+        return checkBytes(what, bytes, requestBytesMax, Settings.REQUEST_BYTES_MAX);
     }
 
-    private static Reply.@Nullable Rejection checkBytes(String what, long bytes, int bytesMax) {
-        return bytes > bytesMax ? Reply.Rejection.tooLarge(what, bytes, bytesMax) : null;
+    /** Rejects requests that could never be admitted; they would wait or be retried forever. */
+    private Reply.@Nullable Rejection checkWeight(Request request) {
+        return checkBytes(
+                "the decoded request", RequestWeight.of(request), bytesInFlightMax, Settings.BYTES_IN_FLIGHT_MAX);
+    }
+
+    private static Reply.@Nullable Rejection checkBytes(String what, long bytes, int bytesMax, Setting<?> setting) {
+        return bytes > bytesMax ? Reply.Rejection.beyondSetting(what, bytes, bytesMax, setting.key()) : null;
     }
 
     /** Checks whether the ACL can be stored; the state machine decides whether the caller may set it. */
@@ -203,7 +213,8 @@ final class RequestRules {
     }
 
     private Reply.@Nullable Rejection checkPathAndData(String path, byte @Nullable [] data) {
-        Reply.Rejection rejection = data == null ? null : checkBytes("the data", data.length, dataBytesMax);
+        Reply.Rejection rejection =
+                data == null ? null : checkBytes("the data", data.length, dataBytesMax, Settings.DATA_BYTES_MAX);
         return rejection == null ? checkPath(path) : rejection;
     }
 

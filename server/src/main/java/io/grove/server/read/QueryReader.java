@@ -10,6 +10,7 @@ import io.grove.tree.Permission;
 import io.grove.tree.Znode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Executes queries on a state. Pure: the same state, query and viewer give the same reply. */
 public final class QueryReader {
@@ -93,22 +94,29 @@ public final class QueryReader {
     /** Returns the results that fit, and TOO_LARGE for all later queries. */
     private static Reply batch(Reading reading, Query.Batch batch) {
         List<Reply> replies = new ArrayList<>(batch.queries().size());
-        long bytesLeft = batch.isOneMessage()
-                ? BATCH_BYTES_MAX - RESPONSE_BYTES_MIN * batch.queries().size()
-                : Math.max(ANY_BATCH_BYTES_MAX, batch.bytesAllowed());
+        long bytesMax = batch.isOneMessage() ? BATCH_BYTES_MAX : Math.max(ANY_BATCH_BYTES_MAX, batch.bytesAllowed());
+        long bytesLeft = bytesMax
+                - (batch.isOneMessage() ? RESPONSE_BYTES_MIN * batch.queries().size() : 0);
+        Reply.Rejection tooLarge = null;
         for (Query query : batch.queries()) {
-            if (bytesLeft >= 0) {
+            if (tooLarge == null) {
                 Reply reply = read(reading, query);
                 bytesLeft -= ReplyWeight.of(reply);
-                replies.add(bytesLeft >= 0 ? reply : tooLarge());
+                tooLarge = bytesLeft >= 0 ? null : tooLarge(bytesMax);
+                replies.add(tooLarge == null ? reply : tooLarge);
             } else {
-                replies.add(tooLarge());
+                replies.add(tooLarge);
             }
         }
         return new Reply.Batch(replies);
     }
 
-    private static Reply.Rejection tooLarge() {
-        return Reply.Rejection.of(RejectionReason.TOO_LARGE, "the response size limit is reached");
+    /** The text is short, so that the result fits in {@link #RESPONSE_BYTES_MIN}. */
+    private static Reply.Rejection tooLarge(long bytesMax) {
+        return new Reply.Rejection(
+                RejectionReason.TOO_LARGE,
+                "the response exceeds " + bytesMax + " bytes",
+                Map.of("limit", Long.toString(bytesMax)),
+                -1);
     }
 }

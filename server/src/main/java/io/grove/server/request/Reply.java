@@ -312,6 +312,12 @@ public sealed interface Reply {
             return tooLarge(what, actual, limit, "bytes");
         }
 
+        /** Something is larger than the limit that a setting defines. */
+        public static Rejection beyondSetting(String what, long actual, long limit, String setting) {
+            Rejection plain = tooLarge(what, actual, limit);
+            return new Rejection(plain.reason(), plain.message() + " (" + setting + ")", plain.metadata(), -1);
+        }
+
         /** Something is larger than a limit, in the given unit. */
         public static Rejection tooLarge(String what, long actual, long limit, String unit) {
             return new Rejection(

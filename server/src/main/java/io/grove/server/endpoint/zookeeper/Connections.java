@@ -1,6 +1,9 @@
 package io.grove.server.endpoint.zookeeper;
 
+import io.grove.api.internal.text.Escapes;
 import io.grove.server.endpoint.AddressLimit;
+import io.grove.server.request.RejectionReason;
+import io.grove.server.request.Reply;
 import io.grove.server.security.RejectionLog;
 import io.grove.server.time.Ticker;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
@@ -41,6 +44,27 @@ final class Connections {
         int before = rejections.suppressedCount(RejectionLog.host(client) + reason);
         if (before >= 0) {
             LOG.info("event=zookeeper_client_refused client={} reason={} not_logged_before={}", client, reason, before);
+        }
+    }
+
+    /**
+     * Logs the limit that a request or its response has exceeded, because ZooKeeper's errors have no text. The
+     * frequency decreases for each address and operation.
+     */
+    void logIfTooLarge(SocketAddress client, OpCode opCode, Reply reply) {
+        Reply last =
+                reply instanceof Reply.Batch(List<Reply> replies) && !replies.isEmpty() ? replies.getLast() : reply;
+        if (!(last instanceof Reply.Rejection rejection) || rejection.reason() != RejectionReason.TOO_LARGE) {
+            return;
+        }
+        int before = rejections.suppressedCount(RejectionLog.host(client) + opCode.name());
+        if (before >= 0) {
+            LOG.warn(
+                    "event=zookeeper_request_too_large client={} operation={} reason={} not_logged_before={}",
+                    client,
+                    opCode.operation().label(),
+                    Escapes.LOG.quoted(rejection.message()),
+                    before);
         }
     }
 

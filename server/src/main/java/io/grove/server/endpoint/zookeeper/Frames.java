@@ -1,6 +1,8 @@
 package io.grove.server.endpoint.zookeeper;
 
+import io.grove.server.config.ZooKeeperSettings;
 import io.grove.server.endpoint.BufferBudget;
+import io.grove.server.request.Reply.Rejection;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
@@ -24,10 +26,10 @@ final class Frames {
     private static final int LIST_BYTES_MAX = 8 << 20;
 
     /**
-     * The size limit of a read-only multi from ClickHouse, which names up to 65,409 znodes in one. A connection can
-     * always get this much memory.
+     * The size limit of the requests that a client cannot split: the restore of a C client's watches, and a read-only
+     * multi from ClickHouse, which names up to 65,409 znodes. A connection can always get this much memory.
      */
-    private static final int KEEPER_READS_BYTES_MAX = 16 << 20;
+    private static final int UNSPLIT_BYTES_MAX = 16 << 20;
 
     private final int bytesMax;
     private final BufferBudget.Holder memory;
@@ -38,6 +40,11 @@ final class Frames {
 
     private long held;
     private boolean isWaitingForMemory;
+
+    /** The frame whose body is being discarded, and the number of its bytes that are still to come. */
+    private @Nullable Frame skipped;
+
+    private int bytesToSkip;
 
     /** {@code bytesMax} limits the frame size. Large frames are read only when they fit in the memory budget. */
     Frames(int bytesMax, BufferBudget.Holder memory) {
@@ -51,27 +58,80 @@ final class Frames {
     }
 
     /** Returns the next four bytes without consuming them; null if they have not arrived yet. */
-    @Nullable Integer peek() {
+    @Nullable
+    Integer peek() {
         return bytes.readableBytes() < Integer.BYTES ? null : Integer.valueOf(bytes.getInt(bytes.readerIndex()));
     }
 
-    /** Returns the next frame; null if it has not arrived completely. */
-    byte @Nullable [] next(boolean isKeeperClient) throws MalformedException {
-        Integer length = peek();
-        if (length == null) {
-            bytes.discardSomeReadBytes();
-            return null;
-        }
-        boolean mayBeReads = isKeeperClient && length <= KEEPER_READS_BYTES_MAX;
-        if (length > bytesMax && mayBeReads && bytes.readableBytes() < HEAD_BYTES) {
-            return null;
-        }
-        if (length < 0 || (length > bytesMax && !(mayBeReads && opCode() == OpCode.MULTI_READ))) {
+    /** Returns the first frame of a connection; null if it has not arrived completely. */
+    @Nullable
+    Frame handshake() throws MalformedException {
+        Integer length = nextLength();
+        if (length != null && length > bytesMax) {
             throw new MalformedException(
                     length == HTTP_2
                             ? "it uses gRPC, but this port is for ZooKeeper clients"
-                            : "a frame has " + length + " bytes; the limit is " + bytesMax);
+                            : "its handshake has " + length + " bytes; the limit is " + bytesMax);
         }
+        return length == null ? null : read(length);
+    }
+
+    /**
+     * Returns the next request; null if it has not arrived completely. The body of a request that is too large is
+     * discarded as it arrives. Such a request, too, is returned only after its last byte, because ZooKeeper's clients
+     * disconnect if a response arrives while they are still sending the request.
+     */
+    @Nullable
+    Frame request(boolean isKeeperClient) throws MalformedException {
+        if (skipped != null) {
+            return skip();
+        }
+        Integer length = nextLength();
+        if (length == null || (length > bytesMax && bytes.readableBytes() < HEAD_BYTES)) {
+            return null;
+        }
+        if (length <= bytesMax || (length <= UNSPLIT_BYTES_MAX && cannotBeSplit(isKeeperClient))) {
+            return read(length);
+        }
+        byte[] header = new byte[HEAD_BYTES - Integer.BYTES];
+        bytes.skipBytes(Integer.BYTES).readBytes(header);
+        String setting = ZooKeeperSettings.REQUEST_BYTES_MAX.key();
+        skipped = new Frame(header, Rejection.beyondSetting("the request", length, bytesMax, setting));
+        bytesToSkip = length - header.length;
+        return skip();
+    }
+
+    private @Nullable Integer nextLength() throws MalformedException {
+        Integer length = peek();
+        if (length == null) {
+            bytes.discardSomeReadBytes();
+        } else if (length < 0) {
+            throw new MalformedException("a frame has " + length + " bytes");
+        }
+        return length;
+    }
+
+    private boolean cannotBeSplit(boolean isKeeperClient) {
+        OpCode opCode = opCode();
+        return opCode != null && (opCode.restoresWatches() || (isKeeperClient && opCode == OpCode.MULTI_READ));
+    }
+
+    private @Nullable Frame skip() {
+        int arrived = Math.min(bytesToSkip, bytes.readableBytes());
+        bytes.skipBytes(arrived);
+        bytesToSkip -= arrived;
+        if (!bytes.isReadable()) {
+            release();
+        }
+        if (bytesToSkip > 0) {
+            return null;
+        }
+        Frame complete = skipped;
+        skipped = null;
+        return complete;
+    }
+
+    private @Nullable Frame read(int length) {
         if (!reserveMemory(length) || bytes.readableBytes() < Integer.BYTES + length) {
             bytes.discardSomeReadBytes();
             return null;
@@ -87,7 +147,7 @@ final class Frames {
         if (!bytes.isReadable()) {
             release();
         }
-        return frame;
+        return new Frame(frame, null);
     }
 
     private @Nullable OpCode opCode() {
@@ -111,7 +171,7 @@ final class Frames {
     }
 
     /**
-     * Whether {@link #next} could not reserve memory for the next frame. No more of that frame may be read meanwhile.
+     * Whether no memory could be reserved for the next frame. No more of that frame may be read meanwhile.
      */
     boolean isWaitingForMemory() {
         return isWaitingForMemory;

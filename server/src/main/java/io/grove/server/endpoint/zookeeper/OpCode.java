@@ -81,6 +81,10 @@ enum OpCode {
         return number;
     }
 
+    boolean authenticates() {
+        return this == AUTH || this == SASL;
+    }
+
     boolean restoresWatches() {
         return this == SET_WATCHES || this == SET_WATCHES_2;
     }

@@ -54,6 +54,7 @@ final class ReadOnlyService {
     private static final AtomicLong LAST_ID = new AtomicLong();
 
     private final EndpointServices services;
+    private final Connections connections;
     private final RecordWriter writer;
     private final SaslExchange sasl;
     private final EventLoop loop;
@@ -74,7 +75,7 @@ final class ReadOnlyService {
      * @param end closes the connection when the service ends
      */
     ReadOnlyService(
-            EndpointServices services,
+            EndpointContext endpoint,
             RecordWriter writer,
             SaslExchange sasl,
             EventLoop loop,
@@ -82,7 +83,8 @@ final class ReadOnlyService {
             Caller caller,
             Runnable end) {
         this.sasl = sasl;
-        this.services = services;
+        this.services = endpoint.services();
+        this.connections = endpoint.connections();
         this.writer = writer;
         this.loop = loop;
         this.resume = resume;
@@ -136,9 +138,10 @@ final class ReadOnlyService {
     }
 
     /** Handles a request, and responds to it. */
-    void take(byte[] frame) throws IOException {
+    void take(Frame frame) throws IOException {
         receivedNanos = services.ticker().nanos();
-        InputArchive in = Records.in(frame);
+        InputArchive in = Records.in(frame.bytes());
+        int bytes = frame.bytes().length;
         RequestHeader header = Records.read(in, new RequestHeader());
         int xid = header.getXid();
         OpCode opCode = OpCode.of(header.getType());
@@ -157,6 +160,10 @@ final class ReadOnlyService {
             end.run();
             return;
         }
+        if (frame.tooLarge() != null) {
+            rejectSkipped(xid, opCode, frame.tooLarge());
+            return;
+        }
         switch (opCode) {
             case PING -> write(PING_XID, ErrorCodes.OK);
             case AUTH -> authenticate(xid, Records.read(in, new AuthPacket()));
@@ -169,8 +176,7 @@ final class ReadOnlyService {
             case CHECK_WATCHES, REMOVE_WATCHES -> write(xid, ErrorCodes.OK);
             case ADD_WATCH ->
                 respond(
-                        new RequestInProgress(
-                                xid, opCode, List.of(), List.of(), List.of(), frame.length, receivedNanos),
+                        new RequestInProgress(xid, opCode, List.of(), List.of(), List.of(), bytes, receivedNanos),
                         new Reply.Synced());
             case SASL -> sasl.take(xid, in, origin(), proven -> caller = caller.with(proven));
             case RECONFIG, MULTI -> reject(xid, opCode, "");
@@ -178,9 +184,19 @@ final class ReadOnlyService {
                 if (opCode.isWrite() || opCode == OpCode.SYNC) {
                     reject(xid, opCode, Texts.orEmpty(in.readString("path"))); // These requests start with a path.
                 } else {
-                    read(xid, opCode, in, frame.length);
+                    read(xid, opCode, in, bytes);
                 }
             }
+        }
+    }
+
+    private void rejectSkipped(int xid, OpCode opCode, Rejection tooLarge) {
+        // The zxid is 0, because a newer one would hide missed events from the next restore of the client's watches.
+        writer.write(xid, 0, opCode.authenticates() ? ErrorCodes.AUTH_FAILED : ErrorCodes.of(tooLarge.reason()));
+        log(opCode.operation(), "", tooLarge);
+        connections.logIfTooLarge(writer.client(), opCode, tooLarge);
+        if (opCode.authenticates()) {
+            end.run();
         }
     }
 
@@ -289,6 +305,7 @@ final class ReadOnlyService {
     }
 
     private void respond(RequestInProgress request, Reply reply) {
+        connections.logIfTooLarge(writer.client(), request.opCode(), reply);
         ReplyMapping.write(writer, request, zxid(), reply);
     }
 

@@ -18,7 +18,7 @@ final class Records {
 
     /**
      * Opens a frame for reading. Field lengths are limited to the frame's size, so that a bad length cannot cause a
-     * larger allocation.
+     * larger allocation. Reading too many elements throws {@link ElementLimit.ExceededException}.
      */
     static InputArchive in(byte[] frame) {
         return new Counted(frame);
@@ -45,23 +45,15 @@ final class Records {
                 return null;
             }
             // ZooKeeper reads other negative numbers as an empty list.
-            count(Math.max(0, entries));
+            limit.count(Math.max(0, entries));
             return new Countdown(entries);
         }
 
         /** Counts the operations of a multi by the "done" field, which each operation's header has. */
         @Override
         public boolean readBool(String tag) throws IOException {
-            count(tag.equals("done") ? 1 : 0);
+            limit.count(tag.equals("done") ? 1 : 0);
             return super.readBool(tag);
-        }
-
-        private void count(int elements) throws MalformedException {
-            try {
-                limit.count(elements);
-            } catch (ElementLimit.ExceededException e) {
-                throw new MalformedException(e.rejection().message());
-            }
         }
     }
 

@@ -142,8 +142,9 @@ final class RequestIntake {
     }
 
     /** Handles one request frame. */
-    void take(byte[] frame) throws IOException {
-        InputArchive in = Records.in(frame);
+    void take(Frame frame) throws IOException {
+        InputArchive in = Records.in(frame.bytes());
+        int bytes = frame.bytes().length;
         RequestHeader header = Records.read(in, new RequestHeader());
         OpCode opCode = OpCode.of(header.getType());
         int xid = header.getXid();
@@ -152,22 +153,36 @@ final class RequestIntake {
             end("there is no operation " + header.getType());
             return;
         }
+        if (frame.tooLarge() != null) {
+            rejectSkipped(xid, opCode, frame.tooLarge());
+            return;
+        }
         switch (opCode) {
             case PING -> stream.heartbeat();
-            case AUTH -> authenticate(xid, Records.read(in, new AuthPacket()), frame.length);
+            case AUTH -> authenticate(xid, Records.read(in, new AuthPacket()), bytes);
             case SASL ->
                 sasl.take(xid, in, new PasswordGuard.Origin(times.caller(), times.session(), null), this::identified);
             case RECONFIG -> {
                 ReconfigRequest change = Records.read(in, new ReconfigRequest());
                 submit(
-                        inProgress(xid, opCode, List.of(ConfigData.PATH), List.of(), List.of(), frame.length),
+                        inProgress(xid, opCode, List.of(ConfigData.PATH), List.of(), List.of(), bytes),
                         new Request.Elsewhere(caller -> reconfiguration.start(change, caller)));
             }
             case CLOSE_SESSION -> {
-                closing = inProgress(xid, opCode, List.of(), List.of(), List.of(), frame.length);
+                closing = inProgress(xid, opCode, List.of(), List.of(), List.of(), bytes);
                 stream.close(0);
             }
-            default -> submit(xid, opCode, in, frame.length);
+            default -> submit(xid, opCode, in, bytes);
+        }
+    }
+
+    /** A client never continues without an identity that it has tried to prove. */
+    private void rejectSkipped(int xid, OpCode opCode, Rejection tooLarge) {
+        if (opCode.authenticates()) {
+            writer.write(xid, 0, ErrorCodes.AUTH_FAILED);
+            end(opCode + ": " + tooLarge.message());
+        } else {
+            submit(inProgress(xid, opCode, List.of(), List.of(), List.of(), 0), new Request.Malformed(tooLarge));
         }
     }
 
@@ -251,20 +266,7 @@ final class RequestIntake {
                     stream.check(new Request.Malformed(Rejection.badArguments(opCode + " can't be read: " + e))));
         }
         List<Command> followUps = QuotaZnodes.implied(request, isQuotaEnforced);
-        return new Decoded(inProgress(xid, opCode, paths, operations, followUps, bytes), checked(opCode, request));
-    }
-
-    /** A multi of reads that can never be admitted is rejected, as it would wait forever. */
-    private CheckedRequest checked(OpCode opCode, Request request) {
-        CheckedRequest checked = stream.check(request);
-        if (opCode != OpCode.MULTI_READ) {
-            return checked;
-        }
-        int bytesMax = endpoint.services().config().get(Settings.BYTES_IN_FLIGHT_MAX);
-        return checked.weight() <= bytesMax
-                ? checked
-                : stream.check(
-                        new Request.Malformed(Rejection.tooLarge("the read-only multi", checked.weight(), bytesMax)));
+        return new Decoded(inProgress(xid, opCode, paths, operations, followUps, bytes), stream.check(request));
     }
 
     private void authenticate(int xid, AuthPacket packet, int bytes) {
@@ -328,6 +330,7 @@ final class RequestIntake {
      */
     Reply understandable(RequestInProgress inProgress, Reply reply) {
         addWatchDelay.replied(inProgress.opCode(), reply);
+        endpoint.connections().logIfTooLarge(writer.client(), inProgress.opCode(), reply);
         if (!(reply instanceof Rejection rejection) || rejection.reason() != RejectionReason.QUOTA_EXCEEDED) {
             return reply;
         }
@@ -373,21 +376,25 @@ final class RequestIntake {
         } catch (RuntimeException | Error bug) {
             return complete; // Sending it unencoded will hit the same exception, and close the connection.
         }
+        endpoint.connections().logIfTooLarge(writer.client(), request.opCode(), response.reply());
         return OutboundFrame.Encoded.of(complete, frame, frame.readableBytes());
     }
 
     /** The request that has ended the session, if any has. */
-    @Nullable RequestInProgress closing() {
+    @Nullable
+    RequestInProgress closing() {
         return closing;
     }
 
     /** The oldest pending authentication request, to which a rejection of the whole stream refers. */
-    @Nullable RequestInProgress authenticating() {
+    @Nullable
+    RequestInProgress authenticating() {
         return oldest(request -> request.opCode() == OpCode.AUTH);
     }
 
     /** The request whose response the client expects next, if there is one. */
-    @Nullable RequestInProgress awaited() {
+    @Nullable
+    RequestInProgress awaited() {
         return oldest(request -> request.opCode() != OpCode.AUTH && !request.isOwn());
     }
 

@@ -2,6 +2,7 @@ package io.grove.server.endpoint.zookeeper;
 
 import static io.grove.server.endpoint.zookeeper.Records.read;
 
+import io.grove.server.endpoint.ElementLimit;
 import io.grove.server.request.Consistency;
 import io.grove.server.request.Query;
 import io.grove.server.request.ReadOptions;
@@ -81,6 +82,15 @@ final class RequestMapping {
      *     names each
      */
     Request request(OpCode opCode, InputArchive in, List<OpCode> operations) throws IOException, RejectedException {
+        try {
+            return decoded(opCode, in, operations);
+        } catch (ElementLimit.ExceededException e) {
+            throw new RejectedException(e.rejection());
+        }
+    }
+
+    private Request decoded(OpCode opCode, InputArchive in, List<OpCode> operations)
+            throws IOException, RejectedException {
         return switch (opCode) {
             case CREATE,
                     CREATE_2,

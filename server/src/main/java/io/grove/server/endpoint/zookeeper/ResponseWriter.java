@@ -186,8 +186,8 @@ final class ResponseWriter {
 
     /** Whether to close the connection instead of responding. Clients ignore the response to a watch restore. */
     private static boolean endsConnection(RequestInProgress request, RejectionReason reason) {
-        return ErrorCodes.isConnectionLoss(reason)
-                || (request.opCode().restoresWatches() && reason == RejectionReason.OVERLOADED);
+        boolean exceedsLimit = reason == RejectionReason.OVERLOADED || reason == RejectionReason.TOO_LARGE;
+        return ErrorCodes.isConnectionLoss(reason) || (request.opCode().restoresWatches() && exceedsLimit);
     }
 
     /**
@@ -276,7 +276,8 @@ final class ResponseWriter {
     }
 
     /** The connection's session; null until it has one. May be called from any thread. */
-    @Nullable SessionId session() {
+    @Nullable
+    SessionId session() {
         OutboundFrame.Opened open = opened;
         return open == null ? null : open.sessionId();
     }

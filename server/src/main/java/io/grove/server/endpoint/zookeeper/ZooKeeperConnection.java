@@ -92,7 +92,7 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
         requests = new RequestIntake(stream, endpoint, times, writer, sasl, this::afterDecoding);
         responses = new ResponseWriter(stream, requests, times, traffic, writer, services.ticker());
         readOnly = new ReadOnlyService(
-                services, writer, sasl, channel.eventLoop(), this::afterDecoding, caller, responses::end);
+                endpoint, writer, sasl, channel.eventLoop(), this::afterDecoding, caller, responses::end);
     }
 
     /** Encodes a large response in advance. May be called from any thread. */
@@ -162,7 +162,7 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
         stream.hold();
         try {
             while (canRead()) {
-                byte[] frame = frames.next(requests.isKeeperClient());
+                Frame frame = isHandshakeRead ? frames.request(requests.isKeeperClient()) : frames.handshake();
                 if (frame == null) {
                     break;
                 }
@@ -256,7 +256,7 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private void take(byte[] frame) throws IOException {
+    private void take(Frame frame) throws IOException {
         if (readOnly.isBegun()) {
             readOnly.take(frame);
             return;
@@ -266,7 +266,7 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         isHandshakeRead = true;
-        ConnectFrame handshake = ConnectFrame.read(frame);
+        ConnectFrame handshake = ConnectFrame.read(frame.bytes());
         responses.handshakeRead(handshake);
         if (isSentAway(handshake)) {
             return;
