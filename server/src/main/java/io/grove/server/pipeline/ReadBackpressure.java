@@ -1,5 +1,6 @@
 package io.grove.server.pipeline;
 
+import io.grove.command.Command;
 import io.grove.machine.MachineState;
 import io.grove.server.read.QueryCost;
 import io.grove.server.read.Viewer;
@@ -8,6 +9,7 @@ import io.grove.server.session.SessionConnection;
 import io.grove.server.session.SessionOutbox;
 import io.grove.server.state.LocalState;
 import io.grove.server.time.Scheduler;
+import io.grove.server.write.CommitResults;
 import io.grove.server.write.SessionLane;
 import io.grove.tree.Znode;
 import java.util.ArrayDeque;
@@ -18,7 +20,7 @@ import java.util.Iterator;
  * together, and overflow the outbox of a client that reads as fast as it can.
  *
  * <p>A read must not see later writes of its session, so it can only be paused while these are unsent. Writes stay
- * pipelined as long as the estimated responses before them are small.
+ * pipelined as long as the estimated responses before them are small. A commit that reads is paused like a read.
  *
  * <p>Paused requests count as in flight. A client that has stopped reading is disconnected when others need that
  * capacity. Guarded by the state lock, unless a method says otherwise.
@@ -58,6 +60,13 @@ final class ReadBackpressure {
 
     private record Write(long ordinal, long bytes) {}
 
+    /** Estimates the size of a response. */
+    @FunctionalInterface
+    private interface Estimate {
+        /** The size if an earlier write may first store this many bytes. */
+        long bytes(long writtenBytes);
+    }
+
     ReadBackpressure(
             LocalState state,
             Scheduler scheduler,
@@ -74,7 +83,11 @@ final class ReadBackpressure {
 
     /** Whether a read should wait instead of being served now. Needs no lock. */
     boolean shouldWait(Query query) {
-        return outbox.shouldWait(outbox.isCrowded() ? responseBytes(query, 0) : 0);
+        return shouldWait(writtenBytes -> responseBytes(query, writtenBytes));
+    }
+
+    private boolean shouldWait(Estimate response) {
+        return outbox.shouldWait(outbox.isCrowded() ? response.bytes(0) : 0);
     }
 
     /**
@@ -102,15 +115,33 @@ final class ReadBackpressure {
 
     /** The backpressure for a read that is added to the session's queue now. */
     SessionLane.Backpressure of(Query query) {
-        if (lane.isIdle()) {
-            return new Read(query, 0, false);
+        return of(writtenBytes -> responseBytes(query, writtenBytes));
+    }
+
+    /** Holds back the write that is added to the session's queue next, if it is a commit that reads. */
+    void pace(Command write) {
+        if (!(write instanceof Command.Multi commit)) {
+            return;
         }
+        Estimate reads = writtenBytes -> CommitResults.readBytes(state.current().tree(), commit, writtenBytes);
+        if (reads.bytes(largestWriteBytes()) > 0) {
+            lane.pace(state.current(), of(reads));
+        }
+    }
+
+    private long largestWriteBytes() {
         forgetAppliedWrites();
-        long bytes = responseBytes(
-                query, largestWrites.isEmpty() ? 0 : largestWrites.getFirst().bytes());
+        return largestWrites.isEmpty() ? 0 : largestWrites.getFirst().bytes();
+    }
+
+    private SessionLane.Backpressure of(Estimate response) {
+        if (lane.isIdle()) {
+            return new Read(response, 0, false);
+        }
+        long bytes = response.bytes(largestWriteBytes());
         waitingBytes += bytes;
         boolean mayPause = outbox.bytes() + waitingBytes > outbox.backlogBytes() || outbox.shouldWait(waitingBytes);
-        return new Read(query, bytes, mayPause);
+        return new Read(response, bytes, mayPause);
     }
 
     /** The estimated size of a response, if an earlier write may first store this many bytes. */
@@ -142,9 +173,9 @@ final class ReadBackpressure {
         return Math.min(LISTED_ZNODE_BYTES * znodes, outbox.bytesMax());
     }
 
-    private boolean pauses(Query query) {
+    private boolean pauses(Estimate response) {
         boolean wasPaused = isPaused;
-        isPaused = shouldWait(query);
+        isPaused = shouldWait(response);
         if (isPaused != wasPaused) {
             share.setPaused(isPaused);
         }
@@ -175,12 +206,12 @@ final class ReadBackpressure {
 
     /** The backpressure for one read. */
     private final class Read implements SessionLane.Backpressure {
-        private final Query query;
+        private final Estimate response;
         private final long bytes;
         private boolean delaysWrites;
 
-        private Read(Query query, long bytes, boolean delaysWrites) {
-            this.query = query;
+        private Read(Estimate response, long bytes, boolean delaysWrites) {
+            this.response = response;
             this.bytes = bytes;
             this.delaysWrites = delaysWrites;
         }
@@ -192,7 +223,7 @@ final class ReadBackpressure {
 
         @Override
         public boolean pauses() {
-            boolean pauses = ReadBackpressure.this.pauses(query);
+            boolean pauses = ReadBackpressure.this.pauses(response);
             delaysWrites |= pauses;
             return pauses;
         }

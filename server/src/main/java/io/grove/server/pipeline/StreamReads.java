@@ -1,6 +1,7 @@
 package io.grove.server.pipeline;
 
 import io.grove.machine.MachineState;
+import io.grove.server.config.Settings;
 import io.grove.server.read.AimedRead;
 import io.grove.server.read.CostlyReads;
 import io.grove.server.read.ReadPath;
@@ -8,11 +9,14 @@ import io.grove.server.read.Viewer;
 import io.grove.server.request.Consistency;
 import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply;
+import io.grove.server.request.ReplyWeight;
 import io.grove.server.request.Request;
 import io.grove.server.request.RequestWeight;
 import io.grove.server.request.ServerResponse;
+import io.grove.server.session.FrameFacts;
 import io.grove.server.session.OutboundFrame;
 import io.grove.server.session.SessionConnection;
+import io.grove.server.session.SessionOutbox;
 import io.grove.server.session.SessionOutbox.Slot;
 import io.grove.server.state.LocalState;
 import io.grove.server.time.Scheduler;
@@ -79,7 +83,25 @@ final class StreamReads {
         }
         AimedRead aimed = reads.aim(root, read, viewer(), connection.owner());
         return !reads.costly().isCostly(aimed)
-                && connection.outbox().offer(new OutboundFrame.ResponseFrame(xid, aimed.response()));
+                && connection.outbox().offer(new OutboundFrame.ResponseFrame(xid, limitedResponse(aimed)));
+    }
+
+    private ServerResponse limitedResponse(AimedRead aimed) {
+        ServerResponse response = aimed.response();
+        return limited(response, ReplyWeight.of(response.reply()));
+    }
+
+    /** Replaces a response that is larger than the outbox with a rejection. */
+    private ServerResponse limited(ServerResponse response, long bytes) {
+        long bytesMax = connection.outbox().bytesMax();
+        if (bytes <= bytesMax) {
+            return response;
+        }
+        String setting = connection.kind().readsPages()
+                ? Settings.OUTBOX_BYTES_MAX.key()
+                : "half of " + Settings.OUTBOXES_BYTES_MAX.key();
+        Reply rejection = Reply.Rejection.beyondSetting("the response", bytes, bytesMax, setting);
+        return new ServerResponse(response.zxid(), 0, rejection, response.isHistorical());
     }
 
     private Viewer viewer() {
@@ -111,7 +133,7 @@ final class StreamReads {
     private void reply(long xid, MachineState root, Request.Read read, Viewer viewer) {
         AimedRead aimed = reads.aim(root, read, viewer, connection.owner());
         if (!reads.costly().isCostly(aimed)) {
-            connection.reply(xid, watches.read(aimed, read));
+            connection.reply(xid, watches.registerAfter(limitedResponse(aimed), read));
             return;
         }
         Reply.Rejection rejection = watches.rejectionOf(read);
@@ -154,6 +176,9 @@ final class StreamReads {
         private final long responseBytes;
         private int deferrals;
 
+        /** Whether its response did not fit behind the earlier ones, and has to be computed again after them. */
+        private boolean awaitsEarlier;
+
         CostlyRead(long xid, Request.Read read, long bytes, AimedRead aimed, Slot slot) {
             this.xid = xid;
             this.read = read;
@@ -189,23 +214,31 @@ final class StreamReads {
             if (!connection.outbox().isWanted(slot)) {
                 return false;
             }
-            if (!connection.outbox().shouldWait(slot, responseBytes) || deferrals++ >= DEFERRALS_MAX) {
-                return true;
+            boolean mustWait = (awaitsEarlier && !connection.outbox().isNext(slot))
+                    || (connection.outbox().shouldWait(slot, responseBytes) && deferrals++ < DEFERRALS_MAX);
+            if (mustWait) {
+                scheduler.schedule(this::submit, CHECK_MS);
             }
-            scheduler.schedule(this::submit, CHECK_MS);
-            return false;
+            return !mustWait;
         }
 
-        private void computed(ServerResponse reply) {
+        private void computed(ServerResponse whole) {
+            SessionOutbox outbox = connection.outbox();
+            OutboundFrame encoded = outbox.encode(new OutboundFrame.ResponseFrame(xid, whole));
+            ServerResponse response = limited(whole, FrameFacts.bytes(encoded));
             state.locked(() -> {
                 if (!connection.isReleased()) {
                     share.release(bytes);
-                    if (reply.isRejected()) {
+                    if (response.isRejected()) {
                         watches.unregisterFor(read);
                     }
                 }
             });
-            connection.outbox().fill(slot, new OutboundFrame.ResponseFrame(xid, reply));
+            OutboundFrame frame = response.isRejected() ? new OutboundFrame.ResponseFrame(xid, response) : encoded;
+            if (!outbox.fillIfItFits(slot, frame)) {
+                awaitsEarlier = true;
+                submitLater();
+            }
         }
     }
 }

@@ -111,7 +111,8 @@ final class StreamRequests {
             return submitOther(xid, checked, bill, actual);
         }
         Reply.Rejection noCapacity = state.computeLocked(() -> {
-            Reply.Rejection overload = writes.write(xid, writeNumber, checked, bill, actual, order);
+            Reply.Rejection overload =
+                    writes.write(xid, writeNumber, checked, bill, actual, order, reads.backpressure());
             if (overload == null) {
                 reads.backpressure().written(checked.weight());
             }

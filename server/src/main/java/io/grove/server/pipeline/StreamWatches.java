@@ -6,7 +6,6 @@ import io.grove.command.Result;
 import io.grove.machine.MachineState;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
-import io.grove.server.read.AimedRead;
 import io.grove.server.read.ReadPath;
 import io.grove.server.request.Query;
 import io.grove.server.request.RejectionReason;
@@ -79,9 +78,8 @@ final class StreamWatches {
         this.replay = replay;
     }
 
-    /** Serves a read from the current state, and registers its watch if it succeeds. */
-    ServerResponse read(AimedRead aimed, Request.Read read) {
-        ServerResponse response = aimed.response();
+    /** Registers the watch of a read that has just succeeded; returns the read's response, or the rejection. */
+    ServerResponse registerAfter(ServerResponse response, Request.Read read) {
         Reply.Rejection rejection = response.isRejected() ? null : registerFor(read);
         return rejection == null ? response : ServerResponse.at(response.zxid(), rejection);
     }

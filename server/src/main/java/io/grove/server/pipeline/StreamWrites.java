@@ -94,16 +94,14 @@ final class StreamWrites {
             CheckedRequest checked,
             Bill bill,
             Reply.@Nullable Rejection rejection,
-            StreamOrder order) {
+            StreamOrder order,
+            ReadBackpressure backpressure) {
         if (connection.isReleased()) {
             return null;
         }
         boolean clientNumbers = connection.kind().repeatsRequests();
         long writeNumber = clientNumbers ? givenNumber : ownNumber();
-        boolean isInSequence = nextWriteNumber == 0
-                ? writeNumber > 0 && writeNumber <= lastWriteNumber + 1
-                : writeNumber == nextWriteNumber;
-        if (!isInSequence) {
+        if (!isInSequence(writeNumber)) {
             connection.reply(xid, outOfOrder(writeNumber));
             return null;
         }
@@ -119,6 +117,7 @@ final class StreamWrites {
             return null;
         }
         nextWriteNumber = writeNumber + 1;
+        backpressure.pace(write.command());
         Outcome outcome = new Outcome(xid, write.turnWatch(), rejection);
         StreamTenant.Wait throttling = tenant.pass(bill);
         if (throttling != null) {
@@ -147,6 +146,12 @@ final class StreamWrites {
             outcome.reply(applied, bill);
         });
         return null;
+    }
+
+    private boolean isInSequence(long writeNumber) {
+        return nextWriteNumber == 0
+                ? writeNumber > 0 && writeNumber <= lastWriteNumber + 1
+                : writeNumber == nextWriteNumber;
     }
 
     private Caller loggedCaller() {

@@ -68,20 +68,25 @@ public final class CostlyReads {
     public synchronized Reply.@Nullable Rejection check(Owner client, AimedRead read) {
         long own = costs.getOrDefault(client, 0L);
         long free = limits.waitingMax() - usage.total();
-        return usage.allows(client, own, read.cost(), free)
+        return usage.allows(client, own, cost(read), free)
                 ? null
                 : Reply.Rejection.overloaded(
                         Overload.READ_COST,
                         "queued reads on this member may visit " + limits.waitingMax() + " znodes, of which " + free
                                 + " are free, and no client may hold more than remains free: this client holds " + own
-                                + " and needs " + read.cost() + " more" + Usage.neighboursOf(client),
+                                + " and needs " + cost(read) + " more" + Usage.neighboursOf(client),
                         RETRY_AFTER_MS);
+    }
+
+    /** No read counts for more than one client's share, because it would never be admitted. */
+    private long cost(AimedRead read) {
+        return Math.min(read.cost(), limits.waitingMax() / 2);
     }
 
     /** Adds a read that {@link #check} has admitted. */
     public void submit(Requester requester, AimedRead read) {
         synchronized (this) {
-            add(requester.client(), read.cost());
+            add(requester.client(), cost(read));
             waiting.add(requester.client(), new Task(requester, read));
         }
         executor.execute(this::runNext);
@@ -107,7 +112,7 @@ public final class CostlyReads {
             }
         } finally {
             synchronized (this) {
-                add(task.requester().client(), -task.read().cost());
+                add(task.requester().client(), -cost(task.read()));
             }
         }
     }

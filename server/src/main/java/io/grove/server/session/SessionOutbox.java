@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A client that reads too slowly fills its outbox, or holds memory that the {@link OutboxBudget} needs. Then
  * <em>all</em> waiting frames are dropped and the stream ends with OVERLOADED: the client has received a prefix without
  * gaps, reattaches, resends its pending writes, and resumes its watches from the last zxid that it has seen. Frames are
- * never dropped from the middle.
+ * never dropped from the middle. The largest waiting response does not count against the outbox's own limit, so that a
+ * client that keeps up never overflows because of one large response.
  *
  * <p>Thread-safe; only the locks of the budget and the send buffers are taken under its lock. The endpoint drains the
  * outbox: the stream's executor runs {@code drain} when there is something to send, which polls until null is returned
@@ -72,6 +73,8 @@ public final class SessionOutbox {
     private boolean isQueueLarge;
     /** The size of the waiting frames as messages. */
     private long bytes;
+    /** The response that does not count against the limit, while it waits. */
+    private @Nullable Slot largest;
     /** The last polled entry: the transport holds it until it polls the next one. */
     private @Nullable Object taken;
 
@@ -95,6 +98,10 @@ public final class SessionOutbox {
         private boolean isDropped;
 
         private Slot() {}
+
+        private boolean isResponse() {
+            return frame instanceof OutboundFrame.ResponseFrame || frame instanceof OutboundFrame.Encoded;
+        }
     }
 
     /** Creates an empty outbox, which shares the budget with other outboxes. */
@@ -102,7 +109,7 @@ public final class SessionOutbox {
         this(limits, budget, executor, drain, ResponseEncoder.NONE);
     }
 
-    /** Creates an empty outbox with an encoder for the responses that are {@linkplain #fill added later}. */
+    /** Creates an empty outbox with an {@linkplain #encode encoder} for the responses that are added later. */
     public SessionOutbox(
             OutboxLimits limits, OutboxBudget budget, Executor executor, Runnable drain, ResponseEncoder encoder) {
         this.limits = limits;
@@ -208,32 +215,56 @@ public final class SessionOutbox {
         return !slot.isDropped;
     }
 
-    /** Adds the frame for a position. */
-    public void fill(Slot slot, OutboundFrame frame) {
-        if (isWanted(slot)) {
-            put(slot, frame instanceof OutboundFrame.ResponseFrame response ? encoder.encode(response) : frame);
-        }
+    /** Whether no frame waits before a position. */
+    public synchronized boolean isNext(Slot slot) {
+        return entries.peekFirst() == slot;
     }
 
-    private void put(Slot slot, OutboundFrame frame) {
+    /** Encodes a response, which may take long, for a position. Needs no lock. */
+    public OutboundFrame encode(OutboundFrame.ResponseFrame response) {
+        return encoder.encode(response);
+    }
+
+    /** Adds the frame for a position. */
+    public void fill(Slot slot, OutboundFrame frame) {
+        long size = FrameFacts.bytes(frame);
         boolean wake;
         synchronized (this) {
-            if (slot.isDropped) {
-                return;
-            }
-            long size = FrameFacts.bytes(frame);
-            if (fits(size)) {
-                awaited--;
-                slot.frame = frame;
-                slot.bytes = size;
-                bytes += size;
-                account.charge(size, 0);
-                wake = needsWaking();
-            } else {
-                wake = overflow(size);
-            }
+            wake = put(slot, frame, size);
         }
         added(wake);
+    }
+
+    /**
+     * Like {@link #fill}, unless the frame would take the space that the frames before it may need.
+     *
+     * @return false if the frame was not added; it will fit once its position {@linkplain #isNext is next}
+     */
+    public boolean fillIfItFits(Slot slot, OutboundFrame frame) {
+        long size = FrameFacts.bytes(frame);
+        boolean wake;
+        synchronized (this) {
+            if (!slot.isDropped && !isNext(slot) && bytes + size > limits.bytesMax()) {
+                return false;
+            }
+            wake = put(slot, frame, size);
+        }
+        added(wake);
+        return true;
+    }
+
+    private boolean put(Slot slot, OutboundFrame frame, long size) {
+        if (slot.isDropped) {
+            return false;
+        }
+        slot.frame = frame;
+        if (!fits(slot, size)) {
+            return overflow(size);
+        }
+        awaited--;
+        bytes += size;
+        charge(slot, size);
+        return needsWaking();
     }
 
     /** Completes an addition, without the lock. */
@@ -260,7 +291,7 @@ public final class SessionOutbox {
     }
 
     private boolean add(Slot slot, long size) {
-        if (entries.size() >= limits.framesMax() || !fits(size)) {
+        if (entries.size() >= limits.framesMax() || !fits(slot, size)) {
             slot.isDropped = true;
             return overflow(size);
         }
@@ -269,14 +300,25 @@ public final class SessionOutbox {
     }
 
     private void addLast(Slot slot, long size) {
-        slot.bytes = size;
+        charge(slot, size);
         enqueue(slot);
+    }
+
+    private void charge(Slot slot, long size) {
+        if (slot.isResponse() && size > largestBytes()) {
+            largest = slot;
+        }
+        slot.bytes = size;
         account.charge(size, 0);
+    }
+
+    private long largestBytes() {
+        return largest == null ? 0 : largest.bytes;
     }
 
     private boolean add(EventBatch batch) {
         long size = messageBytes(batch);
-        if (entries.size() >= limits.framesMax() || bytes + size > limits.bytesMax()) {
+        if (entries.size() >= limits.framesMax() || bytes + size - largestBytes() > limits.bytesMax()) {
             return overflow(size);
         }
         boolean isBehind = bytes >= backlogBytes()
@@ -320,8 +362,10 @@ public final class SessionOutbox {
      * Whether a frame that belongs to this outbox alone may be added. Reads wait before the budget is exhausted, so
      * only frames that cannot wait, such as a flood of rejections, can exhaust it.
      */
-    private boolean fits(long size) {
-        return bytes + size <= limits.bytesMax() && (account.ownBytes() <= SMALL_BYTES || !budget.isExhausted());
+    private boolean fits(Slot slot, long size) {
+        long exempt = Math.max(largestBytes(), slot.isResponse() ? size : 0);
+        return bytes + size - exempt <= limits.bytesMax()
+                && (account.ownBytes() <= SMALL_BYTES || !budget.isExhausted());
     }
 
     /** Whether the outboxes of all clients hold so much that a small backlog may be too large. Needs no lock. */
@@ -348,7 +392,7 @@ public final class SessionOutbox {
 
     /** Like {@link #shouldWait(long)}, for the response of a reserved position. */
     public synchronized boolean shouldWait(Slot slot, long size) {
-        return size > SMALL_BYTES && isCrowded() && (entries.peekFirst() != slot || !canSend(size));
+        return size > SMALL_BYTES && isCrowded() && (!isNext(slot) || !canSend(size));
     }
 
     /** Whether a large response would be sent at once, if nothing were queued before it. */
@@ -468,6 +512,7 @@ public final class SessionOutbox {
     private OutboundFrame take(Object first, OutboundFrame frame) {
         taken = entries.removeFirst();
         bytes -= messageBytes(first);
+        largest = first == largest ? null : largest;
         if (frame.isLast()) {
             releaseTaken();
             drained();
@@ -538,6 +583,7 @@ public final class SessionOutbox {
         awaited = 0;
         marksAhead = 0;
         bytes = 0;
+        largest = null;
         isEnded = true;
     }
 
@@ -573,7 +619,7 @@ public final class SessionOutbox {
         return Math.min(EVENT_BYTES_MAX, limits.bytesMax() / 4);
     }
 
-    /** A frame that is larger than this always ends the stream. */
+    /** The limit for the waiting frames, and for the response to a read. */
     public long bytesMax() {
         return limits.bytesMax();
     }

@@ -52,7 +52,7 @@ public final class SessionLane {
     private volatile int size;
     private volatile boolean isHeld;
     private int writes;
-    private int checks;
+    private int auxiliarySteps;
     private int unsentWrites;
     private final AtomicLong acknowledged = new AtomicLong();
     private long lastSentNumber;
@@ -106,6 +106,7 @@ public final class SessionLane {
         private Consumer<MachineState> body;
         private boolean isReady;
         private boolean holdsWrites;
+        private boolean isAuxiliary;
         private Backpressure backpressure;
 
         private ReadStep(
@@ -235,10 +236,23 @@ public final class SessionLane {
 
     /** Adds a waiting step that may {@link #replace} the next write: later writes are not sent until it has run. */
     public ReadStep waitingCheck(Consumer<MachineState> body) {
-        checks++;
-        ReadStep step = waitingRead(body, null);
+        ReadStep step = new ReadStep(body, null, Backpressure.NONE, false);
         step.holdsWrites = true;
+        addAuxiliary(step);
         return step;
+    }
+
+    /** Adds a step that only applies backpressure to the write that follows it. */
+    public void pace(MachineState current, Backpressure backpressure) {
+        addAuxiliary(new ReadStep(root -> {}, null, backpressure, true));
+        pump(current);
+    }
+
+    /** Adds a step that is part of the next write, and so does not count as a request. */
+    private void addAuxiliary(ReadStep step) {
+        step.isAuxiliary = true;
+        auxiliarySteps++;
+        add(step);
     }
 
     /** The condition of a read is met. */
@@ -267,7 +281,7 @@ public final class SessionLane {
     }
 
     private void count() {
-        size = steps.size() + underWay - checks;
+        size = steps.size() + underWay - auxiliarySteps;
     }
 
     private void doFirst(Runnable work) {
@@ -297,7 +311,7 @@ public final class SessionLane {
                 return false;
             }
             read.backpressure.removed();
-            checks -= read.holdsWrites ? 1 : 0;
+            auxiliarySteps -= read.isAuxiliary ? 1 : 0;
             doFirst(() -> read.body.accept(current));
             return true;
         }
@@ -461,7 +475,7 @@ public final class SessionLane {
         steps.clear();
         size = 0;
         writes = 0;
-        checks = 0;
+        auxiliarySteps = 0;
         unsentWrites = 0;
     }
 

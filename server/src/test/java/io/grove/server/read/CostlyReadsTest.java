@@ -46,6 +46,15 @@ class CostlyReadsTest {
     }
 
     @Test
+    void aReadThatCostsMoreThanTheLimitIsAdmittedAndLeavesHalf() {
+        assertThat(reads.check(owner("large"), read(5_000))).isNull();
+        submit("large", 5_000);
+
+        assertThat(reads.check(owner("large"), read(5_000))).isNotNull();
+        assertThat(reads.check(owner("modest"), read(400))).isNull();
+    }
+
+    @Test
     void abandonedReadsAreNotComputed() {
         AimedRead failing = new AimedRead(MachineState.EMPTY, false, 50, state -> {
             throw new AssertionError("computed");

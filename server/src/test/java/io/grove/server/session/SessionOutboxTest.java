@@ -64,11 +64,12 @@ class SessionOutboxTest {
     }
 
     @Test
-    void bytesAreBoundedToo() {
-        OutboundFrame large = new OutboundFrame.ResponseFrame(
-                1, ServerResponse.at(1, new Reply.Node(new byte[20_000], StatSamples.any())));
+    void bytesAreBoundedExceptForTheLargestResponse() {
+        outbox.offer(large(6_000));
+        outbox.offer(large(11_000));
+        assertThat(outbox.isEnded()).isFalse();
 
-        outbox.offer(large);
+        outbox.offer(large(6_000));
 
         assertThat(outbox.poll()).isInstanceOf(OutboundFrame.Ended.class);
         assertThat(outbox.bytes()).isZero();
@@ -161,14 +162,15 @@ class SessionOutboxTest {
     }
 
     @Test
-    void deferredResponseIsEncodedWhenItsSlotIsFilled() {
-        OutboundFrame encoded = new OutboundFrame.Encoded(5, 5, "message", 10);
-        SessionOutbox encoding =
-                new SessionOutbox(new OutboxLimits(3, 10_000), budget, time, () -> drains++, response -> encoded);
+    void aLaterPositionLeavesSpaceForTheEarlierOnes() {
+        SessionOutbox.Slot first = outbox.reserve(1);
+        SessionOutbox.Slot second = outbox.reserve(1);
+        SessionOutbox.Slot third = outbox.reserve(1);
 
-        encoding.fill(encoding.reserve(5), response(5));
-
-        assertThat(encoding.poll()).isSameAs(encoded);
+        assertThat(outbox.fillIfItFits(second, large(8_000))).isTrue();
+        assertThat(outbox.fillIfItFits(third, large(8_000))).isFalse();
+        assertThat(outbox.fillIfItFits(first, large(8_000))).isTrue();
+        assertThat(outbox.isEnded()).isFalse();
     }
 
     private SessionOutbox another() {
