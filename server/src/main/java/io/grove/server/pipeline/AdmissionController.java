@@ -12,7 +12,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Limits the requests that wait at this member, by number and by bytes, and shares the capacity by the rule of
  * {@link Usage}. A share belongs to one session stream, or to one owner's unary requests. Clients whose
- * requests can wait in their connection leave a quarter of the capacity to those whose requests would be rejected.
+ * requests can wait in their connection leave a quarter of the remaining capacity to those whose requests would be
+ * rejected.
+ *
+ * <p>A client is <em>ahead</em> while it waits for a zxid that this member has not reached. Such a wait costs the
+ * client nothing, and lasts until its timeout if the zxid is wrong, so these clients together get only a quarter of the
+ * capacity.
  *
  * <p>Thread-safe; no other lock is taken under its lock.
  */
@@ -23,12 +28,34 @@ final class AdmissionController {
     private final long bytesMax;
 
     // Guarded by this object.
-    private final Map<Owner, Share> unaryShares = new HashMap<>();
+    private final Map<UnaryKey, Share> unaryShares = new HashMap<>();
     private final Usage allRequests = new Usage();
     private final Usage allBytes = new Usage();
-    private long stalledShares;
-    private long stalledRequests;
-    private long stalledBytes;
+    private final Group patient = new Group();
+    private final Group stalled = new Group();
+    private final Group ahead = new Group();
+
+    /** An owner's unary requests that are ahead have a share of their own, so that they do not limit its others. */
+    private record UnaryKey(Owner owner, boolean isAhead) {}
+
+    /** What the shares in one condition hold together. */
+    private static final class Group {
+        private long shares;
+        private long requests;
+        private long bytes;
+
+        void add(long moreRequests, long moreBytes) {
+            requests += moreRequests;
+            bytes += moreBytes;
+        }
+
+        /** Adds or removes a share whose condition has changed. */
+        void update(Share share, boolean wasMember, boolean isMember) {
+            long sign = Boolean.compare(isMember, wasMember);
+            shares += sign;
+            add(sign * share.requests, sign * share.bytes);
+        }
+    }
 
     AdmissionController(int requestsMax, long bytesMax) {
         this.requestsMax = requestsMax;
@@ -41,24 +68,46 @@ final class AdmissionController {
     }
 
     /** Admits a unary request, see {@link Share#admit}. */
-    synchronized Reply.@Nullable Rejection admit(Owner owner, long requestBytes) {
-        Share share = unaryShares.getOrDefault(owner, new Share(owner, false));
-        Reply.Rejection rejection = share.admit(requestBytes);
-        if (rejection == null) {
-            unaryShares.put(owner, share);
+    Reply.@Nullable Rejection admit(Owner owner, long requestBytes) {
+        return admit(owner, requestBytes, false);
+    }
+
+    /** Admits a unary request, which may wait for a zxid that this member has not reached. */
+    synchronized Reply.@Nullable Rejection admit(Owner owner, long requestBytes, boolean isAhead) {
+        UnaryKey key = new UnaryKey(owner, isAhead);
+        Share share = unaryShares.get(key);
+        if (share == null) {
+            share = new Share(owner, false);
+            share.addWaitsAhead(isAhead ? 1 : 0);
         }
+        Reply.Rejection rejection = share.admit(requestBytes);
+        retain(key, share);
         return rejection;
     }
 
     /** Releases a unary request. */
-    synchronized void release(Owner owner, long requestBytes) {
-        Share share = unaryShares.get(owner);
+    void release(Owner owner, long requestBytes) {
+        release(owner, requestBytes, false);
+    }
+
+    /** Releases a unary request, which was admitted with the same arguments. */
+    synchronized void release(Owner owner, long requestBytes, boolean isAhead) {
+        UnaryKey key = new UnaryKey(owner, isAhead);
+        Share share = unaryShares.get(key);
         if (share == null) {
             throw new IllegalStateException("nothing is in flight for " + owner.address());
         }
         share.release(requestBytes);
-        if (share.requests == 0) {
-            unaryShares.remove(owner);
+        retain(key, share);
+    }
+
+    /** Keeps a unary share for as long as it has requests. */
+    private void retain(UnaryKey key, Share share) {
+        if (share.requests > 0) {
+            unaryShares.put(key, share);
+        } else {
+            share.releaseAll();
+            unaryShares.remove(key);
         }
     }
 
@@ -77,6 +126,7 @@ final class AdmissionController {
         private int requests;
         private long bytes;
         private boolean isStalled;
+        private int waitsAhead;
         private volatile boolean isPaused;
 
         private Share(Owner owner, boolean canWait) {
@@ -91,8 +141,8 @@ final class AdmissionController {
          */
         Reply.@Nullable Rejection admit(long requestBytes) {
             synchronized (AdmissionController.this) {
-                long freeRequests = free(requestsMax, allRequests.total(), requests);
-                long freeBytes = free(bytesMax, allBytes.total(), bytes);
+                long freeRequests = free(requestsMax, allRequests.total(), requests, patient.requests, ahead.requests);
+                long freeBytes = free(bytesMax, allBytes.total(), bytes, patient.bytes, ahead.bytes);
                 if (!allRequests.allows(owner, requests, 1, freeRequests)) {
                     return rejection(Overload.REQUESTS, requests, freeRequests, requestsMax);
                 }
@@ -104,16 +154,33 @@ final class AdmissionController {
             }
         }
 
-        /** If this client can wait, what others hold counts four thirds, so a client that is alone loses nothing. */
-        private long free(long max, long total, long own) {
-            return Math.max(0, max - total - (canWait || isPaused ? (total - own) / 3 : 0));
+        /** Like {@link #admit(long)}, for a request that may be about to wait for a future zxid. */
+        Reply.@Nullable Rejection admit(long requestBytes, boolean isAhead) {
+            synchronized (AdmissionController.this) {
+                int waits = isAhead ? 1 : 0;
+                addWaitsAhead(waits);
+                Reply.Rejection rejection = admit(requestBytes);
+                addWaitsAhead(-waits);
+                return rejection;
+            }
+        }
+
+        /**
+         * The capacity that is free for this client. For a client that can wait, what the other such clients hold
+         * counts four thirds, so a client that is alone loses nothing. A paused client counts all others so.
+         */
+        private long free(long max, long total, long own, long ofPatient, long ofAhead) {
+            long reserve = isPaused ? (total - own) / 3 : canWait ? (ofPatient - own) / 3 : 0;
+            long free = max - total - reserve;
+            return Math.max(0, waitsAhead > 0 ? Math.min(free, max / 4 - ofAhead) : free);
         }
 
         private Reply.Rejection rejection(Overload limit, long own, long free, long max) {
             return Reply.Rejection.overloaded(
                     limit,
                     "this member has " + free + " of " + max + " " + limit.label()
-                            + " in flight free, and no client may hold more than remains free: this client holds " + own
+                            + " in flight free" + (waitsAhead > 0 ? " for clients that wait for a future zxid" : "")
+                            + ", and no client may hold more than remains free: this client holds " + own
                             + Usage.neighboursOf(owner),
                     RETRY_AFTER_MS);
         }
@@ -126,11 +193,17 @@ final class AdmissionController {
         /** Records whether this share's requests wait for a client that has stopped reading. */
         void setStalled(boolean isStalled) {
             synchronized (AdmissionController.this) {
-                int sign = isStalled == this.isStalled ? 0 : isStalled ? 1 : -1;
+                stalled.update(this, this.isStalled, isStalled);
                 this.isStalled = isStalled;
-                stalledShares += sign;
-                stalledRequests += (long) sign * requests;
-                stalledBytes += sign * bytes;
+            }
+        }
+
+        /** Records that more requests wait for a zxid that this member has not reached, or fewer if negative. */
+        void addWaitsAhead(int more) {
+            synchronized (AdmissionController.this) {
+                int waits = Math.max(0, waitsAhead + more);
+                ahead.update(this, waitsAhead > 0, waits > 0);
+                waitsAhead = waits;
             }
         }
 
@@ -141,8 +214,8 @@ final class AdmissionController {
         boolean mustGiveWay() {
             synchronized (AdmissionController.this) {
                 return isStalled
-                        && ((stalledRequests > requestsMax / 4 && requests * stalledShares >= stalledRequests)
-                                || (stalledBytes > bytesMax / 4 && bytes * stalledShares >= stalledBytes));
+                        && ((stalled.requests > requestsMax / 4 && requests * stalled.shares >= stalled.requests)
+                                || (stalled.bytes > bytesMax / 4 && bytes * stalled.shares >= stalled.bytes));
             }
         }
 
@@ -167,6 +240,7 @@ final class AdmissionController {
         void releaseAll() {
             synchronized (AdmissionController.this) {
                 setStalled(false);
+                addWaitsAhead(-waitsAhead);
                 add(-requests, -bytes);
             }
         }
@@ -175,8 +249,13 @@ final class AdmissionController {
             requests += moreRequests;
             bytes += moreBytes;
             if (isStalled) {
-                stalledRequests += moreRequests;
-                stalledBytes += moreBytes;
+                stalled.add(moreRequests, moreBytes);
+            }
+            if (canWait) {
+                patient.add(moreRequests, moreBytes);
+            }
+            if (waitsAhead > 0) {
+                ahead.add(moreRequests, moreBytes);
             }
             allRequests.add(owner, moreRequests);
             allBytes.add(owner, moreBytes);

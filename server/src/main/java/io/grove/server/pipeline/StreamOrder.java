@@ -7,6 +7,7 @@ import io.grove.server.read.ReadGate;
 import io.grove.server.request.Overload;
 import io.grove.server.request.ReadOptions;
 import io.grove.server.request.Reply;
+import io.grove.server.request.Request;
 import io.grove.server.request.ServerResponse;
 import io.grove.server.session.SessionConnection;
 import io.grove.server.state.LocalState;
@@ -62,11 +63,14 @@ final class StreamOrder {
     }
 
     /** Reserves capacity for a request, which the methods below release; returns null, or the rejection. */
-    Reply.@Nullable Rejection admit(long bytes) {
-        return lane.size() >= requestsMax
-                ? Reply.Rejection.overloaded(
-                        Overload.REQUESTS, "the stream has too many requests in flight", RETRY_AFTER_MS)
-                : share.admit(bytes);
+    Reply.@Nullable Rejection admit(Request request, long bytes) {
+        if (lane.size() >= requestsMax) {
+            return Reply.Rejection.overloaded(
+                    Overload.REQUESTS, "the stream has too many requests in flight", RETRY_AFTER_MS);
+        }
+        boolean isAhead = request instanceof Request.Read read
+                && read.options().minZxid() > state.current().zxid();
+        return share.admit(bytes, isAhead);
     }
 
     /** Responds immediately, ahead of any waiting requests. */
@@ -140,14 +144,21 @@ final class StreamOrder {
             return;
         }
         SessionLane.ReadStep waiting = lane.waitingRead(step, overtaken, backpressure);
+        int waitsAhead = options.minZxid() > current.zxid() ? 1 : 0;
+        share.addWaitsAhead(waitsAhead);
+        Consumer<MachineState> proceed = root -> {
+            share.addWaitsAhead(-waitsAhead);
+            lane.ready(waiting, root);
+        };
         Consumer<Reply.Rejection> reject = rejection -> {
+            share.addWaitsAhead(-waitsAhead);
             if (!connection.isReleased()) {
                 share.release(bytes);
             }
             connection.reply(request.xid(), rejection);
             lane.skip(waiting, state.current());
         };
-        Runnable pass = () -> gate.pass(options, connection, timeoutMs, root -> lane.ready(waiting, root), reject);
+        Runnable pass = () -> gate.pass(options, connection, timeoutMs, proceed, reject);
         if (rateLimitWait == null) {
             pass.run();
         } else {

@@ -159,7 +159,7 @@ final class StreamRequests {
             return null;
         }
         Reply.Rejection overload = watches.delayOf(request);
-        overload = overload == null ? order.admit(bytes) : overload;
+        overload = overload == null ? order.admit(request, bytes) : overload;
         if (overload == null) {
             dispatch(new StreamOrder.Admitted(xid, bytes, tenant.pass(bill)), request);
         } else if (connection.kind().repeatsRequests()) {

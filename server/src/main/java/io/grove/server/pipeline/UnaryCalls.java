@@ -119,8 +119,7 @@ final class UnaryCalls {
 
     private CompletableFuture<ServerResponse> read(
             Request.Read read, Viewer viewer, UnaryClient client, long timeoutMs) {
-        UnarySteps.Capacity ordinary = steps.ordinary(client, RequestWeight.of(read));
-        return steps.atRoot(read.options(), ordinary, timeoutMs, (root, capacity, future) -> {
+        return steps.atRoot(read.options(), steps.ofRead(client, read), timeoutMs, (root, capacity, future) -> {
             AimedRead aimed = reads.aim(root, read, viewer, client.owner());
             if (!reads.costly().isCostly(aimed)) {
                 future.complete(aimed.response());

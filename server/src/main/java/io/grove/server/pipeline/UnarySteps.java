@@ -6,6 +6,8 @@ import io.grove.server.request.Credential;
 import io.grove.server.request.ReadOptions;
 import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply;
+import io.grove.server.request.Request;
+import io.grove.server.request.RequestWeight;
 import io.grove.server.request.ServerResponse;
 import io.grove.server.session.SecretHash;
 import io.grove.server.state.LocalState;
@@ -164,14 +166,26 @@ final class UnarySteps {
 
     /** The capacity that one owner's requests share. */
     Capacity ordinary(UnaryClient client, long bytes) {
+        return capacity(client, bytes, false);
+    }
+
+    /** The capacity for a read, which is smaller if the read waits for a zxid that this member has not reached. */
+    Capacity ofRead(UnaryClient client, Request.Read read) {
+        return capacity(
+                client,
+                RequestWeight.of(read),
+                read.options().minZxid() > state.current().zxid());
+    }
+
+    private Capacity capacity(UnaryClient client, long bytes, boolean isAhead) {
         return future -> {
-            Reply.Rejection rejection = admission.admit(client.owner(), bytes);
+            Reply.Rejection rejection = admission.admit(client.owner(), bytes, isAhead);
             if (rejection != null) {
                 reject(future, rejection);
                 return false;
             }
             CompletableFuture<ServerResponse> _ =
-                    future.whenComplete((response, failure) -> admission.release(client.owner(), bytes));
+                    future.whenComplete((response, failure) -> admission.release(client.owner(), bytes, isAhead));
             return true;
         };
     }

@@ -47,6 +47,16 @@ class AdmissionControllerTest {
     }
 
     @Test
+    void aFloodOfClientsThatCannotWaitLeavesCapacityForOneThatCan() {
+        for (int i = 0; i < 3; i++) {
+            fill(share(), 1);
+        }
+
+        assertThat(fill(admission.share(owner("10.0.2.0"), ClientKind.ZOOKEEPER), 1))
+                .isEqualTo(6);
+    }
+
+    @Test
     void heavyClientIsRejectedBeforeALightClient() {
         AdmissionController.Share much = share();
         AdmissionController.Share little = share();
