@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,16 +26,30 @@ public final class OwnerQueue<T> {
             return parts.isEmpty() && items.isEmpty();
         }
 
-        @Nullable T poll() {
+        @Nullable
+        T poll() {
             if (parts.isEmpty()) {
                 return items.pollFirst();
             }
-            Map.Entry<Object, Group<T>> first = parts.entrySet().iterator().next();
-            Group<T> part = first.getValue();
+            return poll(key -> true);
+        }
+
+        /** Takes an item of the next subgroup whose key is accepted. */
+        @Nullable
+        T poll(Predicate<Object> accepts) {
+            for (Map.Entry<Object, Group<T>> next : parts.entrySet()) {
+                if (accepts.test(next.getKey())) {
+                    return pollFrom(next.getKey(), next.getValue());
+                }
+            }
+            return null;
+        }
+
+        private @Nullable T pollFrom(Object key, Group<T> part) {
             T item = part.poll();
-            parts.remove(first.getKey());
+            parts.remove(key);
             if (!part.isEmpty()) {
-                parts.put(first.getKey(), part);
+                parts.put(key, part);
             }
             return item;
         }
@@ -64,6 +79,11 @@ public final class OwnerQueue<T> {
     /** Removes the next item; null when the queue is empty. */
     public @Nullable T poll() {
         return all.poll();
+    }
+
+    /** Removes the next item of the accepted tenants; null when they have none. The others keep their positions. */
+    public @Nullable T poll(Predicate<String> acceptsTenant) {
+        return all.poll(tenant -> acceptsTenant.test((String) tenant));
     }
 
     /** Removes a specific item; returns false if it is not queued. */

@@ -47,7 +47,7 @@ public final class InternalSession {
     private final String name;
 
     private final long timeoutMs;
-    private final int inFlightMax;
+    private final SendWindow window;
     private final SecretSource secrets;
     private final Forwarder forwarder;
     private final Lanes lanes;
@@ -77,6 +77,9 @@ public final class InternalSession {
         private final Caller caller;
         private Command command;
         private long number;
+        /** Its size in the {@link SendWindow}. */
+        private long bytes;
+
         private final WriteCompletion completion;
         private final Runnable onOutcomeUnknown;
 
@@ -107,14 +110,14 @@ public final class InternalSession {
             LocalState state,
             String name,
             long timeoutMs,
-            int inFlightMax,
+            SendWindow window,
             SecretSource secrets,
             Forwarder forwarder,
             Lanes lanes) {
         this.state = state;
         this.name = name;
         this.timeoutMs = timeoutMs;
-        this.inFlightMax = inFlightMax;
+        this.window = window;
         this.secrets = secrets;
         this.forwarder = forwarder;
         this.lanes = lanes;
@@ -195,12 +198,15 @@ public final class InternalSession {
             }
             return;
         }
-        while (numbered.size() < inFlightMax) {
-            Write write = waiting.poll();
+        while (!window.isFull()) {
+            Write write = waiting.poll(window::isOpenFor);
             if (write == null) {
                 return;
             }
             write.number = ++lastNumber;
+            write.bytes = write.command.encodedBytesMax()
+                    + CommitResults.bytes(state.current().tree(), write.command);
+            window.sent(write.client.tenant(), write.bytes);
             numbered.addLast(write);
             open.write(state.current(), lastNumber, write.caller, write.command, this::completed);
         }
@@ -220,6 +226,7 @@ public final class InternalSession {
 
     private void completed(Applied applied) {
         Write write = numbered.removeFirst();
+        window.completed(write.client.tenant(), write.bytes);
         SessionLane open = lane;
         if (open != null) {
             open.acknowledged(applied.envelope().writeNumber());
@@ -299,6 +306,7 @@ public final class InternalSession {
         sessionId = SessionId.NONE;
         List<Write> unapplied = new ArrayList<>(numbered);
         numbered.clear();
+        window.clear();
         return unapplied;
     }
 }

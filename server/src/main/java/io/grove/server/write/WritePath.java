@@ -14,6 +14,7 @@ import io.grove.tree.SessionId;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -63,10 +64,16 @@ public final class WritePath {
         forwarder = new Forwarder(self, batcher, ports.peers(), lanes::commandsLost, isAlone);
         long timeoutMs = internalTimeoutMs(config);
         List<String> names = internalNames(self.value());
-        internal =
-                new InternalSession(state, names.getFirst(), timeoutMs, inFlightMax, ports.secrets(), forwarder, lanes);
-        sessionless =
-                new InternalSession(state, names.get(1), timeoutMs, inFlightMax, ports.secrets(), forwarder, lanes);
+        Function<String, InternalSession> session = name -> new InternalSession(
+                state,
+                name,
+                timeoutMs,
+                new SendWindow(inFlightMax, writeLimits.stateLimit()),
+                ports.secrets(),
+                forwarder,
+                lanes);
+        internal = session.apply(names.getFirst());
+        sessionless = session.apply(names.get(1));
         barriers = new BarrierGate(internal);
         numbered = new NumberedWrites(self, state, forwarder, writeLimits.stateLimit(), lanes, internal);
         state.observe(gate.observer());

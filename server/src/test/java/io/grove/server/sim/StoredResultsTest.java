@@ -175,6 +175,34 @@ class StoredResultsTest {
         assertThat(resultBytes()).isLessThan(CATALOG_BYTES);
     }
 
+    @Test
+    void aFloodOfSessionlessCommitsNeitherFailsNorDelaysThoseOfAnotherTenant() {
+        Command reading = new Command.Multi(List.of(new Command.ReadData(new ZnodePath("/billing/rates"))));
+        assertThat(write(BILLING, null, 0, create("/billing/rates", CATALOG_BYTES)))
+                .isInstanceOf(Reply.Written.class);
+        List<CompletableFuture<ServerResponse>> flood =
+                Stream.generate(() -> submit(SHOP, null, 0, READ)).limit(30).toList();
+
+        CompletableFuture<ServerResponse> other = submit(BILLING, null, 0, reading);
+        ensemble.time.advance(1_000);
+
+        assertThat(other.join().reply()).isInstanceOf(Reply.Written.class);
+        assertThat(flood).allMatch(call -> !call.join().isRejected());
+        assertThat(flood)
+                .filteredOn(call -> call.join().writeZxid() < other.join().writeZxid())
+                .hasSizeLessThan(3);
+        write(BILLING, null, 0, new Command.Delete(new ZnodePath("/billing/rates"), Expected.ANY));
+    }
+
+    @Test
+    void smallSessionlessWritesAreSentTogether() {
+        Command small = new Command.SetData(new ZnodePath("/shop"), null, Expected.ANY);
+        List<CompletableFuture<ServerResponse>> burst =
+                Stream.generate(() -> submit(SHOP, null, 0, small)).limit(100).toList();
+
+        assertThat(done(burst.getLast())).isInstanceOf(Reply.Written.class);
+    }
+
     private static Caller caller(String name) {
         return new Caller(List.of(new Identity(Identity.X509, "CN=" + name)));
     }
