@@ -246,7 +246,7 @@ class HttpJsonTest {
         assertThat(rejected.body()).contains("TOO_LARGE");
         assertThat(rejected.statusCode()).as("clients would repeat a 429").isEqualTo(413);
         assertThat(raw("POST /grove.v1.TreeService/Set HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n"
-                        + "Transfer-Encoding: chunked\r\n\r\n50000\r\n" + " ".repeat(250_000)))
+                        + "Connection: close\r\nTransfer-Encoding: chunked\r\n\r\n100000\r\n" + " ".repeat(600_000)))
                 .startsWith("HTTP/1.1 413")
                 .contains("TOO_LARGE");
     }

@@ -22,13 +22,18 @@ import org.jspecify.annotations.Nullable;
 final class HeldRequests {
     private static final long RETRY_AFTER_MS = 100;
 
+    /**
+     * A client may have as many reads in flight as writes, and send each in a frame with an acknowledgement. The fifth
+     * part is for heartbeats and credentials.
+     */
+    private static final int STEPS_PER_WRITE = 5;
+
     private final LocalState state;
     private final Credentials credentials;
     private final Scheduler scheduler;
     private final GroveConfig config;
     private final AdmissionController.Share share;
     private final ArrayDeque<Held> held = new ArrayDeque<>();
-    private long heldBytes;
     private boolean isPasswordWaiting;
     private volatile @Nullable StreamRequests open;
 
@@ -51,7 +56,8 @@ final class HeldRequests {
      * The attached stream's request handler; null while requests are held, so that no lock-free read overtakes them.
      * Needs no lock.
      */
-    @Nullable StreamRequests open() {
+    @Nullable
+    StreamRequests open() {
         return open;
     }
 
@@ -61,14 +67,12 @@ final class HeldRequests {
 
     /** Queues the step that handles a request of this size, 0 for heartbeats; returns null, or the rejection. */
     Reply.@Nullable Rejection add(Consumer<StreamRequests> step, long bytes) {
-        Reply.Rejection rejection = held.size() >= config.get(Settings.WRITES_IN_FLIGHT_MAX)
-                        || heldBytes + bytes > config.get(Settings.REQUEST_BYTES_MAX)
+        Reply.Rejection rejection = held.size() >= STEPS_PER_WRITE * config.get(Settings.WRITES_IN_FLIGHT_MAX)
                 ? Reply.Rejection.overloaded(
                         Overload.REQUESTS, "too many requests await the session or a login", RETRY_AFTER_MS)
                 : bytes == 0 ? null : share.admit(bytes);
         if (rejection == null) {
             held.addLast(new Held(step, bytes));
-            heldBytes += bytes;
         }
         return rejection;
     }
@@ -77,7 +81,6 @@ final class HeldRequests {
     void run(StreamRequests attached) {
         while (!isPasswordWaiting && !held.isEmpty()) {
             Held next = held.removeFirst();
-            heldBytes -= next.bytes();
             if (next.bytes() > 0) {
                 // Release the request's memory reservation, because the step reserves it again.
                 share.release(next.bytes());

@@ -81,11 +81,11 @@ class StreamEndsTest {
     }
 
     @Test
-    void unattachedStreamBuffersFewRequests() {
+    void unattachedStreamBuffersOnlyItsShareOfRequests() {
         SessionStream stream = connect(ensemble.cores.get(0));
         stream.open(new OpenSessionParams(TIMEOUT_MS, "test", Map.of()));
         byte[] data = new byte[2_000];
-        for (int i = 1; i <= 6; i++) {
+        for (int i = 1; i <= 1_000; i++) {
             stream.submit(
                     i,
                     i,

@@ -3,6 +3,8 @@ package io.grove.server.sim;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.command.Command;
+import io.grove.command.Expected;
 import io.grove.server.config.Settings;
 import io.grove.server.config.TestConfig;
 import io.grove.server.pipeline.PasswordRejections;
@@ -49,6 +51,21 @@ class WaitingPasswordTest {
         assertThat(new Caller(((Reply.CallerKnown) replies.get(1)).identities()).isSuper())
                 .isTrue();
         assertThat(member.core().counts().requestsInFlight()).isZero();
+    }
+
+    @Test
+    void largeAndOversizedRequestsBehindAPasswordGetTheirResponses() {
+        SessionStream stream =
+                opened(member.core().pipeline().connect(CLIENT, member.time(), () -> {}, ResponseEncoder.NONE));
+
+        stream.submit(1, 0, password("super:admin"));
+        stream.submit(
+                2, 1, new Request.Write(new Command.SetData(ZnodePath.ROOT, new byte[4 << 20], Expected.ANY), null));
+        stream.submit(
+                3, 2, new Request.Write(new Command.SetData(ZnodePath.ROOT, new byte[1 << 20], Expected.ANY), null));
+
+        assertThat(after(WAIT_MS + 100, stream))
+                .hasExactlyElementsOfTypes(Reply.Authenticated.class, Reply.Rejection.class, Reply.Written.class);
     }
 
     @Test

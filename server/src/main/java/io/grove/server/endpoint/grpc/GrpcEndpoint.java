@@ -52,6 +52,9 @@ public final class GrpcEndpoint implements AutoCloseable {
      */
     private static final int HEADERS_BYTES_MAX = 2 * Authenticator.CREDENTIAL_BYTES_MAX;
 
+    /** The client libraries combine requests into frames of this size, however low the request size limit is. */
+    private static final int LIBRARY_FRAME_BYTES = 256 << 10;
+
     private static final int DRAIN_THREADS = 2;
     private static final long CONNECTION_IDLE_MINUTES = 5;
 
@@ -179,7 +182,7 @@ public final class GrpcEndpoint implements AutoCloseable {
      * pipeline can reject an oversized request with a typed error, and a frame can hold several requests.
      */
     private static int messageBytesMax(GroveConfig config) {
-        return 2 * config.get(Settings.REQUEST_BYTES_MAX) + (64 << 10);
+        return 2 * Math.max(config.get(Settings.REQUEST_BYTES_MAX), LIBRARY_FRAME_BYTES) + (64 << 10);
     }
 
     private ScanCalls scans(Headers headers) {

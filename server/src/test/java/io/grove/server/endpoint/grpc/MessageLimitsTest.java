@@ -26,6 +26,7 @@ import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthGrpc;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -131,6 +132,22 @@ class MessageLimitsTest {
                 commit(10_000, CreateRequest.newBuilder().setAcl(acl(8))).build();
 
         WireScan.check(commit.toByteString().newCodedInput(), CommitRequest.getDescriptor());
+    }
+
+    @Test
+    void aFullFrameOfALibraryFitsAtTheLowestRequestLimit(@TempDir Path other) throws ServerStartException {
+        try (TestEnsemble strict =
+                TestEnsemble.start(other, 1, "--data.bytes.max=32KiB", "--request.bytes.max=64KiB")) {
+            StreamClient session = StreamClient.open(strict.channel("m1"), 60_000);
+            session.opened();
+
+            session.send(IntStream.rangeClosed(1, 8)
+                    .mapToObj(number -> write(number).setCreate(create("/" + number, 32_000)))
+                    .toArray(Request.Builder[]::new));
+
+            assertThat(session.response(8).hasCreate()).isTrue();
+            session.close();
+        }
     }
 
     private static TreeServiceGrpc.TreeServiceBlockingStub tree() {
