@@ -175,6 +175,18 @@ class HttpPortsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"CLIENT", "CONSOLE"})
+    void theConnectionContinuesAfterAnOversizedBody(Port port) throws IOException {
+        String body = " ".repeat(9 << 20);
+        String withLength = port.head("HTTP/1.1", HOST + "Content-Length: " + body.length() + "~") + body;
+        String chunked = port.head("HTTP/1.1", HOST + "Transfer-Encoding: chunked~") + "900000~" + body + "~0~~";
+
+        assertThat(port.send(withLength + chunked + port.request(HOST)))
+                .containsSubsequence("HTTP/1.1 413 ", "HTTP/1.1 413 ", "HTTP/1.1 200 ")
+                .doesNotContain("connection: close");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CLIENT", "CONSOLE"})
     void oversizedBodyGetsNo100Continue(Port port) throws IOException {
         String expecting = HOST + "Expect: 100-continue~";
 

@@ -30,6 +30,7 @@ import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -39,8 +40,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Serves HTTP/1.1 requests on the client, console and admin ports, one at a time: the next request begins after the
- * response is sent. A response that is sent before its request has ended closes the connection, and so does a streamed
- * response.
+ * response is sent. If a request is rejected because of a limit before it has ended, the rest of its body is dropped.
+ * Any other response that is sent so early closes the connection, and so does a streamed response.
  * <p>Netty's keep-alive handler is unsuitable, because it closes while the client is still sending, so the response is
  * lost. So is Netty's aggregator, because it buffers a body before credentials and the limits for all connections are
  * checked.
@@ -67,6 +68,9 @@ public final class Http1Connection extends ChannelDuplexHandler {
 
     private static final int READ_AHEAD_BYTES = 16 << 10;
 
+    /** The statuses of requests that exceed a limit: Content Too Large, and Too Many Requests. */
+    private static final Set<Integer> LIMIT_STATUSES = Set.of(413, 429);
+
     private static final Logger LOG = LoggerFactory.getLogger(Http1Connection.class);
 
     private enum State {
@@ -76,6 +80,8 @@ public final class Http1Connection extends ChannelDuplexHandler {
         READING,
         /** The request is complete, and its response is not sent yet. */
         ANSWERING,
+        /** The response is sent, and the rest of its request is dropped. The next request follows. */
+        SKIPPING,
         /** The last response is sent, and the rest of its request is dropped. */
         LINGERING,
         /** The last response is sent, and all input is dropped. */
@@ -93,6 +99,10 @@ public final class Http1Connection extends ChannelDuplexHandler {
     private @Nullable Http1Parts parts;
     private HttpVersion version = HttpVersion.HTTP_1_1;
     private boolean isLast;
+
+    /** Whether the client waits for permission to send its body, and so may never send it. */
+    private boolean isBodyWithheld;
+
     private boolean isInputOver;
     private boolean isProceeding;
 
@@ -214,6 +224,7 @@ public final class Http1Connection extends ChannelDuplexHandler {
         state = State.READING;
         version = request.protocolVersion();
         isLast = !HttpUtil.isKeepAlive(request);
+        isBodyWithheld = HttpUtil.is100ContinueExpected(request);
         query = Http1Rules.request(request);
         HttpRejection rejection = Http1Rules.rejection(request);
         if (rejection != null) {
@@ -226,7 +237,8 @@ public final class Http1Connection extends ChannelDuplexHandler {
                 context.channel().eventLoop(),
                 response -> respond(context, response));
         exchange = begun;
-        if (state == State.READING && HttpUtil.is100ContinueExpected(request)) {
+        if (state == State.READING && isBodyWithheld) {
+            isBodyWithheld = false;
             context.writeAndFlush(new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
         }
     }
@@ -236,6 +248,9 @@ public final class Http1Connection extends ChannelDuplexHandler {
             if (state == State.READING) {
                 String why = content.decoderResult().cause().getMessage();
                 reject(context, new HttpRejection(400, "the body is malformed, so nothing was done: " + why));
+            } else if (state == State.SKIPPING) {
+                state = State.ENDING;
+                closeWhenWritten(context);
             }
             return;
         }
@@ -245,6 +260,9 @@ public final class Http1Connection extends ChannelDuplexHandler {
         if (content instanceof LastHttpContent && state == State.READING) {
             state = State.ANSWERING;
             Objects.requireNonNull(exchange).complete();
+        } else if (content instanceof LastHttpContent && state == State.SKIPPING) {
+            state = State.ANSWERING;
+            Objects.requireNonNull(written).addListener(done -> sent(context, done.isSuccess(), false));
         } else if (content instanceof LastHttpContent && state == State.LINGERING) {
             state = State.ENDING;
             closeWhenWritten(context);
@@ -275,7 +293,10 @@ public final class Http1Connection extends ChannelDuplexHandler {
             return;
         }
         boolean isEarly = state == State.READING;
-        isLast = isLast || isEarly || "close".equals(reply.headers().get("connection"));
+        boolean canSkipBody = LIMIT_STATUSES.contains(reply.status()) && !isBodyWithheld;
+        isLast = isLast
+                || (isEarly && !canSkipBody)
+                || "close".equals(reply.headers().get("connection"));
         HttpResponse response = new DefaultFullHttpResponse(
                 HttpVersion.HTTP_1_1,
                 HttpResponseStatus.valueOf(reply.status()),
@@ -283,12 +304,16 @@ public final class Http1Connection extends ChannelDuplexHandler {
         if (reply.hasLength()) {
             HttpUtil.setContentLength(response, reply.body().size());
         }
-        if (isLast) {
-            state = isEarly ? State.LINGERING : State.ENDING;
+        if (isEarly) {
+            state = isLast ? State.LINGERING : State.SKIPPING;
+        } else if (isLast) {
+            state = State.ENDING;
         }
-        closeAfter(context, isEarly ? LINGER_MS : IDLE_MS);
+        closeAfter(context, state == State.LINGERING ? LINGER_MS : IDLE_MS);
         written = context.writeAndFlush(withHeaders(response, reply));
-        written.addListener(done -> sent(context, done.isSuccess(), isEarly));
+        if (state != State.SKIPPING) {
+            written.addListener(done -> sent(context, done.isSuccess(), isEarly));
+        }
     }
 
     private HttpResponse withHeaders(HttpResponse response, HttpReply reply) {
