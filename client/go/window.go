@@ -19,6 +19,11 @@ const (
 	readsInFlightMax = 1_000
 	inFlightMax      = 100_000
 	traceBytesMax    = 4 << 10
+
+	// Further requests wait while those in flight take this much of a member's memory. A member would end the stream of
+	// a client that exceeds its share.
+	weightInFlightMax = 4 << 20
+	operationWeight   = 100
 )
 
 // pending is a request that has no response yet. The lock of the session protects all fields but done; response and err
@@ -67,6 +72,12 @@ func (p *pending) joinTrace(parent, state string) {
 	}
 }
 
+// weight returns about how many bytes of a member's memory the request takes.
+func (p *pending) weight() int {
+	operations := len(p.request.GetCommit().GetOperations()) + len(p.request.GetBatchRead().GetOperations())
+	return p.size + operationWeight*operations
+}
+
 func (p *pending) complete(response *grovev1.Response, why *Error) {
 	if p.isUseless() {
 		return // The request was already completed when its caller stopped waiting.
@@ -111,6 +122,7 @@ type window struct {
 	acknowledged    int64          // All responses up to this write number have arrived.
 	responded       map[int64]bool // The write numbers above acknowledged whose responses have arrived.
 	writesInFlight  int
+	weightInFlight  int
 	inFlightMax     int
 	writesMax       int
 	requestBytesMax int
@@ -157,6 +169,7 @@ func (w *window) nextFrame() *grovev1.Requests {
 			} else {
 				w.number(p)
 				w.inFlight[p.request.Xid] = p
+				w.weightInFlight += p.weight()
 				if p.isWrite {
 					w.writesInFlight++
 				}
@@ -189,7 +202,8 @@ func (w *window) rejection(p *pending) *Error {
 }
 
 func (w *window) hasCapacity(p *pending) bool {
-	if len(w.inFlight) >= w.inFlightMax || (w.stalledStreams() >= stallsToIsolate && p != w.oldest && !p.isStreamScoped) {
+	isFull := len(w.inFlight) >= w.inFlightMax || w.weightInFlight >= weightInFlightMax
+	if isFull || (w.stalledStreams() >= stallsToIsolate && p != w.oldest && !p.isStreamScoped) {
 		return false
 	}
 	if p.isWrite {
@@ -213,6 +227,7 @@ func (w *window) number(p *pending) {
 // recordResponse records the response to a request in flight.
 func (w *window) recordResponse(p *pending) {
 	delete(w.inFlight, p.request.Xid)
+	w.weightInFlight -= p.weight()
 	w.inFlightMax = min(inFlightMax, w.inFlightMax+1)
 	if p.isWrite {
 		w.writesInFlight--
@@ -240,6 +255,7 @@ func (w *window) broken() {
 	w.outgoing = slices.DeleteFunc(again, func(p *pending) bool { return p.isStreamScoped || p.isUseless() })
 	w.useless = 0
 	clear(w.inFlight)
+	w.weightInFlight = 0
 	w.writesInFlight = 0
 }
 
@@ -268,5 +284,6 @@ func (w *window) end(why *Error) {
 		p.complete(nil, why)
 	}
 	clear(w.inFlight)
+	w.weightInFlight = 0
 	w.outgoing = nil
 }

@@ -5,6 +5,9 @@ import { withRoot } from "./root.js";
 
 const FRAME_BYTES_MAX = 256 * 1024;
 const READS_IN_FLIGHT_MAX = 1_000;
+/** Further requests wait at this weight. A member would end the stream of a client that exceeds its share of memory. */
+const WEIGHT_IN_FLIGHT_MAX = 4 * 1024 * 1024;
+const OPERATION_WEIGHT = 100;
 const WAITING_MAX = 100_000;
 const LARGE_BYTES = 64 * 1024;
 /** After this many streams have broken without progress, the oldest request is sent alone. */
@@ -55,6 +58,13 @@ export class Pending {
     return this.request.xid !== 0n;
   }
 
+  /** About how many bytes of a member's memory the request takes. */
+  get weight(): number {
+    const { operation } = this.request;
+    const hasOperations = operation?.$case === "commit" || operation?.$case === "batchRead";
+    return this.size + (hasOperations ? OPERATION_WEIGHT * operation.value.operations.length : 0);
+  }
+
   get isWanted(): boolean {
     return !this.isAbandoned || (this.isWrite && this.isNumbered);
   }
@@ -88,6 +98,7 @@ export class Window {
   #lastXid = 0n;
   #lastWrite = 0n;
   #writesInFlight = 0;
+  #weightInFlight = 0;
   #inFlightMax = WAITING_MAX;
   writesMax = 1;
   requestBytesMax = 0;
@@ -171,6 +182,7 @@ export class Window {
       this.#number(pending);
       this.#inFlight.set(pending.request.xid, pending);
       this.#writesInFlight += Number(pending.isWrite);
+      this.#weightInFlight += pending.weight;
       requests.push(pending.request);
       size += pending.size;
     }
@@ -179,7 +191,8 @@ export class Window {
 
   #hasCapacity(pending: Pending): boolean {
     const isAlone = this.stalledStreams >= STALLS_TO_ISOLATE && this.#inFlight.has(this.#suspect?.request.xid ?? 0n);
-    if (this.#inFlight.size >= this.#inFlightMax || (isAlone && pending.scope !== "stream")) {
+    const isFull = this.#inFlight.size >= this.#inFlightMax || this.#weightInFlight >= WEIGHT_IN_FLIGHT_MAX;
+    if (isFull || (isAlone && pending.scope !== "stream")) {
       return false;
     }
     return pending.isWrite
@@ -207,6 +220,7 @@ export class Window {
   /** Records the response to a request in flight. */
   onResponse(pending: Pending): void {
     this.#inFlight.delete(pending.request.xid);
+    this.#weightInFlight -= pending.weight;
     this.#inFlightMax = Math.min(WAITING_MAX, this.#inFlightMax + 1);
     if (pending.isWrite) {
       this.#writesInFlight--;
@@ -228,6 +242,7 @@ export class Window {
   broken(): void {
     this.#outgoing = new Queue(this.#all().filter((pending) => pending.scope !== "stream"));
     this.#inFlight.clear();
+    this.#weightInFlight = 0;
     this.#writesInFlight = 0;
     this.#updateSuspect();
   }
@@ -244,6 +259,7 @@ export class Window {
       }
     }
     this.#inFlight.clear();
+    this.#weightInFlight = 0;
     this.#outgoing = staying;
   }
 
@@ -251,6 +267,7 @@ export class Window {
   end(why: GroveError): void {
     const all = this.#all();
     this.#inFlight.clear();
+    this.#weightInFlight = 0;
     this.#outgoing = new Queue();
     all.forEach((pending) => pending.fail(why));
   }

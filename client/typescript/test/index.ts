@@ -6,6 +6,7 @@ import "./lease.test.js";
 import "./old-members.test.js";
 import "./outage.test.js";
 import "./timeout.test.js";
+import "./window.test.js";
 import "./progress.test.js";
 import "./installed.test.js";
 import "./recipes.test.js";

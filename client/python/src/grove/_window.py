@@ -9,6 +9,8 @@ from grove.v1 import session_pb2
 
 _FRAME_BYTES_MAX = 256 << 10
 _READS_IN_FLIGHT_MAX = 1_000
+_WEIGHT_IN_FLIGHT_MAX = 4 << 20  # A member would end the stream of a client that exceeds its share of the memory.
+_OPERATION_WEIGHT = 100
 _WAITING_MAX = 100_000
 _LARGE_BYTES = 64 << 10
 _STALLS_TO_ISOLATE = 2
@@ -67,6 +69,12 @@ class Pending:
             self.complete(self.answer.result())
 
     @property
+    def weight(self) -> int:
+        """About how many bytes of a member's memory the request takes."""
+        operations = len(self.request.commit.operations) + len(self.request.batch_read.operations)
+        return self.size + _OPERATION_WEIGHT * operations
+
+    @property
     def is_useless(self) -> bool:
         """Whether the request can be dropped. A write that has a write number cannot: later writes wait for it."""
         return self.answer.done() and not self.request.write_number
@@ -91,6 +99,7 @@ class Window:
         self._last_xid = 0
         self._last_write = 0
         self._writes_in_flight = 0
+        self._weight_in_flight = 0
         self._in_flight_max = _WAITING_MAX
         self._oldest: Pending | None = None  # The oldest request when this stream attached.
         self.stalled_streams = 0  # How many streams in a row broke while `_oldest` waited.
@@ -154,6 +163,7 @@ class Window:
             self._number(pending)
             self._in_flight[pending.request.xid] = pending
             self._writes_in_flight += pending.is_write
+            self._weight_in_flight += pending.weight
             frame.requests.append(pending.request)
             size += pending.size
             self.large_xid = pending.request.xid if pending.size > _LARGE_BYTES else self.large_xid
@@ -166,7 +176,8 @@ class Window:
         is_held_back = (
             self.stalled_streams >= _STALLS_TO_ISOLATE and pending is not self._oldest and not pending.is_of_stream
         )
-        if is_held_back or len(self._in_flight) >= self._in_flight_max:
+        is_full = len(self._in_flight) >= self._in_flight_max or self._weight_in_flight >= _WEIGHT_IN_FLIGHT_MAX
+        if is_held_back or is_full:
             return False
         if pending.is_write:
             return self._writes_in_flight < self.writes_max
@@ -193,6 +204,7 @@ class Window:
     def record_response(self, pending: Pending) -> None:
         """Record the response to a request in flight."""
         del self._in_flight[pending.request.xid]
+        self._weight_in_flight -= pending.weight
         if pending is self._oldest:
             self._oldest, self.stalled_streams = None, 0
         self._in_flight_max = min(_WAITING_MAX, self._in_flight_max + 1)
@@ -214,6 +226,7 @@ class Window:
         again = [p for p in self._in_flight.values() if not p.is_of_stream]
         self._in_flight.clear()
         self._writes_in_flight = 0
+        self._weight_in_flight = 0
         self._outgoing = deque(p for p in (*again, *self._outgoing) if not p.is_of_stream)
         return self._oldest if is_stalled and self.stalled_streams >= _STALLS_MAX else None
 
@@ -222,4 +235,5 @@ class Window:
         for pending in (*self._in_flight.values(), *self._outgoing):
             pending.fail(why)
         self._in_flight.clear()
+        self._weight_in_flight = 0
         self._outgoing.clear()

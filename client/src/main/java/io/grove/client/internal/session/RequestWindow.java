@@ -41,6 +41,15 @@ final class RequestWindow {
     private static final int READS_IN_FLIGHT_MAX = 1_000;
 
     /**
+     * Further requests wait while those in flight take this much of a member's memory. A member would end the stream of
+     * a client that exceeds its share.
+     */
+    private static final int WEIGHT_IN_FLIGHT_MAX = 4 << 20;
+
+    /** What an operation of a commit or batch takes in a member's memory, in addition to its bytes. */
+    private static final int OPERATION_WEIGHT = 100;
+
+    /**
      * After this many streams have broken without a response to the oldest request, that request is sent alone: several
      * requests together may exceed a proxy's size limit.
      */
@@ -54,6 +63,7 @@ final class RequestWindow {
     private final Deque<PendingRequest<?>> pendingWrites = new ArrayDeque<>();
     private long lastXid;
     private long lastWriteNumber;
+    private long weightInFlight;
     private int writesInFlight;
     private int writesInFlightMax = 1;
     private boolean mayOwnEphemerals;
@@ -98,7 +108,8 @@ final class RequestWindow {
      * @param reject receives requests that can never be sent, with the reason
      * @return null when nothing may be sent
      */
-    @Nullable Requests nextFrame(BiConsumer<PendingRequest<?>, GroveException> reject) {
+    @Nullable
+    Requests nextFrame(BiConsumer<PendingRequest<?>, GroveException> reject) {
         Requests.Builder frame = Requests.newBuilder();
         int bytes = 0;
         for (PendingRequest<?> next = outgoing.peek(); next != null; next = outgoing.peek()) {
@@ -117,6 +128,7 @@ final class RequestWindow {
             }
             number(next);
             inFlight.put(next.xid, next);
+            weightInFlight += weight(next);
             writesInFlight += next.isWrite() ? 1 : 0;
             bytes += next.bytes();
             frame.addRequests(next.numbered());
@@ -137,12 +149,20 @@ final class RequestWindow {
     }
 
     private boolean hasCapacityFor(PendingRequest<?> next) {
-        if (inFlight.size() >= inFlightMax || (fruitlessStreams >= FRUITLESS_BEFORE_ALONE && isOldestInFlight())) {
+        if (inFlight.size() >= inFlightMax
+                || weightInFlight >= WEIGHT_IN_FLIGHT_MAX
+                || (fruitlessStreams >= FRUITLESS_BEFORE_ALONE && isOldestInFlight())) {
             return false;
         }
         return next.isWrite()
                 ? writesInFlight < writesInFlightMax
                 : inFlight.size() - writesInFlight < Math.min(READS_IN_FLIGHT_MAX, writesInFlightMax);
+    }
+
+    private static long weight(PendingRequest<?> request) {
+        long operations = (long) request.template().getCommit().getOperationsCount()
+                + request.template().getBatchRead().getOperationsCount();
+        return request.bytes() + OPERATION_WEIGHT * operations;
     }
 
     private boolean isOldestInFlight() {
@@ -153,7 +173,8 @@ final class RequestWindow {
      * Counts a broken stream against the oldest request; call before {@link #broken}. Returns that request if it has
      * broken too many streams and has to fail.
      */
-    @Nullable PendingRequest<?> countBreak() {
+    @Nullable
+    PendingRequest<?> countBreak() {
         return isOldestInFlight() && ++fruitlessStreams >= FRUITLESS_MAX ? oldest : null;
     }
 
@@ -191,10 +212,12 @@ final class RequestWindow {
     }
 
     /** Removes the first in-flight authentication request, if there is one. */
-    @Nullable PendingRequest<?> takeAuthenticate() {
+    @Nullable
+    PendingRequest<?> takeAuthenticate() {
         for (PendingRequest<?> request : inFlight.values()) {
             if (request.template().hasAuthenticate()) {
                 inFlight.remove(request.xid);
+                weightInFlight -= weight(request);
                 return request;
             }
         }
@@ -208,13 +231,15 @@ final class RequestWindow {
     }
 
     /** The request in flight with this xid, if there is one. */
-    @Nullable PendingRequest<?> find(long xid) {
+    @Nullable
+    PendingRequest<?> find(long xid) {
         return inFlight.get(xid);
     }
 
     /** Removes an in-flight request whose response has arrived. */
     void onResponse(PendingRequest<?> request) {
         inFlight.remove(request.xid);
+        weightInFlight -= weight(request);
         request.hasResponse = true;
         if (request == oldest) {
             oldest = null;
@@ -258,6 +283,7 @@ final class RequestWindow {
             (isUseless ? dropped : again).add(request);
         }
         inFlight.clear();
+        weightInFlight = 0;
         writesInFlight = 0;
         outgoing.removeIf(PendingRequest::isStreamScoped);
         addFirst(again);
@@ -315,6 +341,7 @@ final class RequestWindow {
         List<PendingRequest<?>> all = new ArrayList<>(inFlight.values());
         all.addAll(outgoing);
         inFlight.clear();
+        weightInFlight = 0;
         outgoing.clear();
         pendingWrites.clear();
         writesInFlight = 0;
