@@ -261,7 +261,7 @@ final class MachineLimits implements Measurement {
     /** A listener that does nothing, because no clients are waiting. */
     private static final class NoOpListener implements AppliedListener {
         @Override
-        public void applied(List<Applied> commands) {}
+        public void applied(Applied command) {}
 
         @Override
         public void restored(MachineState state) {}
