@@ -2,6 +2,7 @@ package io.grove.ratis;
 
 import io.grove.ratis.directory.RaftPeers;
 import io.grove.ratis.directory.RatisSettings;
+import io.grove.ratis.transport.Abstention;
 import io.grove.ratis.transport.Standby;
 import io.grove.replication.MemberId;
 import io.grove.replication.Membership;
@@ -19,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.Timestamp;
 import org.apache.ratis.util.function.CheckedConsumer;
@@ -35,20 +37,48 @@ final class Handover {
     private final LeadershipTransfer.Leader leader;
     private final RaftServer.Division division;
     private final RatisMembership membership;
+    private final RatisSuccession succession;
+    private final Abstention abstention;
     private final RatisSettings.Timing timing;
     private final AtomicLong transfers = new AtomicLong();
 
-    Handover(LeadershipTransfer.Leader leader, RatisMembership membership, RatisSettings.Timing timing) {
+    Handover(
+            LeadershipTransfer.Leader leader,
+            RatisMembership membership,
+            RatisSuccession succession,
+            Abstention abstention,
+            RatisSettings.Timing timing) {
         this.leader = leader;
         this.division = leader.division();
         this.membership = membership;
+        this.succession = succession;
+        this.abstention = abstention;
         this.timing = timing;
     }
 
-    /** Like {@link #run}, for a member that is about to stop and so must not become another leader's successor. */
+    /**
+     * Like {@link #run}, for a member that is about to stop and so must not become another leader's successor. If the
+     * transfer fails, usually because the disks are too slow for its time limit, the leader resigns instead. It would
+     * otherwise log further entries that make the successor lose, and delay the election until its process has exited.
+     */
     void beforeStop() {
         standby().decline();
+        long term = division.getInfo().getCurrentTerm();
         run();
+        if (timing.transferMs() > 0) {
+            chooseSuccessor().ifPresent(successor -> resign(term, RaftPeers.id(successor)));
+        }
+    }
+
+    /**
+     * Steps down, and asks a voter to stand for election at once. Unlike a transfer, this does not wait until that voter
+     * has synced the whole log, which a stall may prevent. Does not block.
+     */
+    void resign(long term, RaftPeerId successor) {
+        abstention.resigned();
+        CompletableFuture<Void> _ = membership.stepDown(timing.requestTimeoutMs());
+        Daemons.create("grove-raft-resign", () -> succession.nominate(successor, term))
+                .start();
     }
 
     /** Does nothing unless this member leads and another can take over. Waits within a time limit. */

@@ -99,12 +99,12 @@ final class RunningLog implements LocalLog {
                 new RatisSuccession(division.getRaftServer(), division, membership, settings.route(), this::isDiskSlow);
         LeadershipTransfer.Leader leader = new LeadershipTransfer.Leader(
                 division, transport.followers(), gate, timing.electionTimeoutMaxMs(), this::isDiskSlow);
-        handover = new Handover(leader, membership, timing);
+        handover = new Handover(leader, membership, succession, transport.abstention(), timing);
         memory = new MemberDisk(division, membership, handover, snapshots, timing, guard.memory());
         history = new HistoryKeeper(memory, machine, settings.storage().history());
         silence = transport.silence();
         writes = new WriteStall(() -> machine.state().zxid());
-        stepDown = new StepDownMonitor(division, transport, membership, succession, writes, timing);
+        stepDown = new StepDownMonitor(division, transport.followers(), membership, handover, writes, timing);
         maintenance =
                 new RaftMaintenance(settings, guard.standing(), memory, contact, stepDown, silence, collaborators);
     }

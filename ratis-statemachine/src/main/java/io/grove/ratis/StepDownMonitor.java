@@ -2,11 +2,8 @@ package io.grove.ratis;
 
 import io.grove.ratis.directory.RatisSettings;
 import io.grove.ratis.inside.ElectionTimer;
-import io.grove.ratis.transport.Abstention;
 import io.grove.ratis.transport.Followers;
-import io.grove.ratis.transport.TransportSettings;
 import io.grove.ratis.transport.TrialElections;
-import io.grove.thread.Daemons;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -33,9 +30,8 @@ final class StepDownMonitor {
 
     private final RaftServer.Division division;
     private final Followers followers;
-    private final Abstention abstention;
     private final RatisMembership membership;
-    private final RatisSuccession succession;
+    private final Handover handover;
     private final RatisSettings.Timing timing;
     private final Resignation resignation;
     private final OwnPauses pauses;
@@ -48,16 +44,15 @@ final class StepDownMonitor {
 
     StepDownMonitor(
             RaftServer.Division division,
-            TransportSettings transport,
+            Followers followers,
             RatisMembership membership,
-            RatisSuccession succession,
+            Handover handover,
             WriteStall writes,
             RatisSettings.Timing timing) {
         this.division = division;
-        this.followers = transport.followers();
-        this.abstention = transport.abstention();
+        this.followers = followers;
         this.membership = membership;
-        this.succession = succession;
+        this.handover = handover;
         this.timing = timing;
         this.resignation = new Resignation(
                 writes, new SuccessorSearch(voter -> TrialElections.of(division).couldSucceed(division, voter)));
@@ -132,15 +127,9 @@ final class StepDownMonitor {
         return division.getInfo().isLeader() ? CommitStall.Role.NEW_LEADER : CommitStall.Role.NOT_LEADER;
     }
 
-    /**
-     * Steps down and nominates a successor. Ratis's leadership transfer needs a successor with the whole log, which the
-     * stall may prevent.
-     */
     private void resign(long term, Resignation.Decision decision) {
-        abstention.resigned();
-        stepDown();
-        Daemons.create("grove-raft-resign", () -> succession.nominate(decision.successor(), term))
-                .start();
+        since = Timestamp.currentTime();
+        handover.resign(term, decision.successor());
         LOG.warn(
                 "event=commit_stalled term={} cause={} for_ms={} successor={}: stepping down",
                 term,

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A real leader that applies none of its writes for an unknown reason reports that, and looks for a successor. */
+/** A real leader that cannot commit for an unknown reason, or cannot finish its handover, nominates a successor. */
 @Tag("ensemble")
 class StalledLeaderTest {
     private static final int ELECTION_MAX_MS = 600;
@@ -78,6 +78,20 @@ class StalledLeaderTest {
 
         assertThat(write).succeedsWithin(TestGroup.LIMIT);
         assertThat(group.term()).isEqualTo(term);
+    }
+
+    @Test
+    void aStoppingLeaderResignsIfItsSuccessorCannotSyncInTime() {
+        CompletableFuture<Void> disksContinue = new CompletableFuture<>();
+        followers.forEach(follower -> follower.stallDisk(disksContinue));
+        CompletableFuture<Void> _ = leader.create("/unsynced");
+        try {
+            leader.node.handOver();
+        } finally {
+            disksContinue.complete(null);
+        }
+
+        await().atMost(TestGroup.LIMIT).until(() -> followers.stream().anyMatch(TestMember::leads));
     }
 
     private double overdueMs() {
