@@ -116,8 +116,7 @@ final class Draft {
     }
 
     /** The ACL that is stored when the caller sets this one; null if it is not valid. */
-    @Nullable
-    Acl stored(Acl requested) {
+    @Nullable Acl stored(Acl requested) {
         if (requested.isOpen()) {
             return Acl.OPEN;
         }
@@ -202,8 +201,7 @@ final class Draft {
         }
     }
 
-    @Nullable
-    Znode find(ZnodePath path) {
+    @Nullable Znode find(ZnodePath path) {
         return tree.find(path);
     }
 

@@ -56,8 +56,7 @@ final class HeldRequests {
      * The attached stream's request handler; null while requests are held, so that no lock-free read overtakes them.
      * Needs no lock.
      */
-    @Nullable
-    StreamRequests open() {
+    @Nullable StreamRequests open() {
         return open;
     }
 

@@ -26,8 +26,7 @@ public final class OwnerQueue<T> {
             return parts.isEmpty() && items.isEmpty();
         }
 
-        @Nullable
-        T poll() {
+        @Nullable T poll() {
             if (parts.isEmpty()) {
                 return items.pollFirst();
             }
@@ -35,8 +34,7 @@ public final class OwnerQueue<T> {
         }
 
         /** Takes an item of the next subgroup whose key is accepted. */
-        @Nullable
-        T poll(Predicate<Object> accepts) {
+        @Nullable T poll(Predicate<Object> accepts) {
             for (Map.Entry<Object, Group<T>> next : parts.entrySet()) {
                 if (accepts.test(next.getKey())) {
                     return pollFrom(next.getKey(), next.getValue());

@@ -113,8 +113,7 @@ final class Deliveries {
         }
 
         /** The sink's next event; null if it has too many. */
-        @Nullable
-        WatchEvent next(WatchableChange watchable, FiredWatches fired) {
+        @Nullable WatchEvent next(WatchableChange watchable, FiredWatches fired) {
             for (int i = 0; i < fired.ids().size(); i++) {
                 concerned.put(fired.ids().get(i), fired.watches().get(i));
             }

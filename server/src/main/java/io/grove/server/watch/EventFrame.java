@@ -37,8 +37,7 @@ final class EventFrame {
      * @param state the state after the write with this zxid, null if it is no longer kept
      * @param fired the watches that match it
      */
-    @Nullable
-    WatchEvent next(long zxid, WatchableChange watchable, @Nullable KeptState state, FiredWatches fired) {
+    @Nullable WatchEvent next(long zxid, WatchableChange watchable, @Nullable KeptState state, FiredWatches fired) {
         WatchEvent event = new WatchEvent(
                 zxid,
                 watchable.type(),

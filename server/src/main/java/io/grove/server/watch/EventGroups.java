@@ -81,8 +81,7 @@ final class EventGroups {
     }
 
     /** A sink's events, in the list that its group shares; null if they exceeded the limit. */
-    @Nullable
-    List<WatchEvent> of(WatchSink sink) {
+    @Nullable List<WatchEvent> of(WatchSink sink) {
         Group group = groups.getOrDefault(sink, empty);
         return group == overflow ? null : group.events;
     }

@@ -108,8 +108,7 @@ final class RequestWindow {
      * @param reject receives requests that can never be sent, with the reason
      * @return null when nothing may be sent
      */
-    @Nullable
-    Requests nextFrame(BiConsumer<PendingRequest<?>, GroveException> reject) {
+    @Nullable Requests nextFrame(BiConsumer<PendingRequest<?>, GroveException> reject) {
         Requests.Builder frame = Requests.newBuilder();
         int bytes = 0;
         for (PendingRequest<?> next = outgoing.peek(); next != null; next = outgoing.peek()) {
@@ -173,8 +172,7 @@ final class RequestWindow {
      * Counts a broken stream against the oldest request; call before {@link #broken}. Returns that request if it has
      * broken too many streams and has to fail.
      */
-    @Nullable
-    PendingRequest<?> countBreak() {
+    @Nullable PendingRequest<?> countBreak() {
         return isOldestInFlight() && ++fruitlessStreams >= FRUITLESS_MAX ? oldest : null;
     }
 
@@ -212,8 +210,7 @@ final class RequestWindow {
     }
 
     /** Removes the first in-flight authentication request, if there is one. */
-    @Nullable
-    PendingRequest<?> takeAuthenticate() {
+    @Nullable PendingRequest<?> takeAuthenticate() {
         for (PendingRequest<?> request : inFlight.values()) {
             if (request.template().hasAuthenticate()) {
                 inFlight.remove(request.xid);
@@ -231,8 +228,7 @@ final class RequestWindow {
     }
 
     /** The request in flight with this xid, if there is one. */
-    @Nullable
-    PendingRequest<?> find(long xid) {
+    @Nullable PendingRequest<?> find(long xid) {
         return inFlight.get(xid);
     }
 

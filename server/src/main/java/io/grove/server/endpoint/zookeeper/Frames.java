@@ -58,14 +58,12 @@ final class Frames {
     }
 
     /** Returns the next four bytes without consuming them; null if they have not arrived yet. */
-    @Nullable
-    Integer peek() {
+    @Nullable Integer peek() {
         return bytes.readableBytes() < Integer.BYTES ? null : Integer.valueOf(bytes.getInt(bytes.readerIndex()));
     }
 
     /** Returns the first frame of a connection; null if it has not arrived completely. */
-    @Nullable
-    Frame handshake() throws MalformedException {
+    @Nullable Frame handshake() throws MalformedException {
         Integer length = nextLength();
         if (length != null && length > bytesMax) {
             throw new MalformedException(
@@ -81,8 +79,7 @@ final class Frames {
      * discarded as it arrives. Such a request, too, is returned only after its last byte, because ZooKeeper's clients
      * disconnect if a response arrives while they are still sending the request.
      */
-    @Nullable
-    Frame request(boolean isKeeperClient) throws MalformedException {
+    @Nullable Frame request(boolean isKeeperClient) throws MalformedException {
         if (skipped != null) {
             return skip();
         }

@@ -381,20 +381,17 @@ final class RequestIntake {
     }
 
     /** The request that has ended the session, if any has. */
-    @Nullable
-    RequestInProgress closing() {
+    @Nullable RequestInProgress closing() {
         return closing;
     }
 
     /** The oldest pending authentication request, to which a rejection of the whole stream refers. */
-    @Nullable
-    RequestInProgress authenticating() {
+    @Nullable RequestInProgress authenticating() {
         return oldest(request -> request.opCode() == OpCode.AUTH);
     }
 
     /** The request whose response the client expects next, if there is one. */
-    @Nullable
-    RequestInProgress awaited() {
+    @Nullable RequestInProgress awaited() {
         return oldest(request -> request.opCode() != OpCode.AUTH && !request.isOwn());
     }
 

@@ -276,8 +276,7 @@ final class ResponseWriter {
     }
 
     /** The connection's session; null until it has one. May be called from any thread. */
-    @Nullable
-    SessionId session() {
+    @Nullable SessionId session() {
         OutboundFrame.Opened open = opened;
         return open == null ? null : open.sessionId();
     }
