@@ -86,7 +86,7 @@ public final class Equipment implements AutoCloseable {
                 "root, loop devices, mount, mkfs.ext4, fsfreeze, fallocate and perl";
             case SLOW_DISK -> "a C compiler, cc";
             case CLOCK -> "libfaketime";
-            case KILL, CRASH, PAUSE, RESTART, FLAP, SESSION, MEMBERS, MIXED -> "nothing";
+            case KILL, CRASH, PAUSE, TRANSFER, RESTART, FLAP, SESSION, MEMBERS, MIXED -> "nothing";
         };
     }
 
