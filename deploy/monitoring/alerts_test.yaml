@@ -275,7 +275,8 @@ tests:
         exp_samples:
           - labels: '{alertname="GroveCommitStalled"}'
             value: 1
-  - name: "GroveCommitStalled is silent if the leader is replaced, or all disks are slow"
+  - name: "GroveCommitStalled is silent"
+    # One leader is replaced in time, and the other ensemble has equally slow disks.
     interval: 15s
     input_series:
       - series: 'grove_raft_commit_stalled_seconds{job="grove", instance="m1"}'

@@ -71,8 +71,8 @@ final class Handover {
     }
 
     /**
-     * Steps down, and asks a voter to stand for election at once. Unlike a transfer, this does not wait until that voter
-     * has synced the whole log, which a stall may prevent. Does not block.
+     * Steps down, and asks a voter to stand for election at once. Unlike a transfer, this does not wait until that
+     * voter has synced the whole log, which a stall may prevent. Does not block.
      */
     void resign(long term, RaftPeerId successor) {
         abstention.resigned();

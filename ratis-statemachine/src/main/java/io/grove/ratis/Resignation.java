@@ -7,9 +7,9 @@ import org.apache.ratis.protocol.RaftPeerId;
 
 /**
  * Decides whether a leader that cannot commit steps down, and for whom (RB-21). A {@link CommitStall} suspects the
- * leader early if it knows the cause, and a {@link WriteStall} after the progress bound, whatever the cause. Either way,
- * a {@link SuccessorSearch} has to find a voter that would do better. One thread calls {@link #observe}; any thread may
- * call the other methods.
+ * leader early if it knows the cause, and a {@link WriteStall} after the progress bound, whatever the cause. Either
+ * way, a {@link SuccessorSearch} has to find a voter that would do better. One thread calls {@link #observe}; any
+ * thread may call the other methods.
  */
 final class Resignation {
     private final CommitStall commits = new CommitStall();

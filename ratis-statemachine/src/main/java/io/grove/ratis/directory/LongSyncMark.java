@@ -12,8 +12,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * An empty file beside the log that announces <i>long syncs</i>, which store more than {@link #SHORT_SYNC_ENTRIES_MAX}
- * entries. Its name has the index of a synced entry. A crash can leave a gap anywhere after that entry; elsewhere, a gap
- * before that many intact records is damage (see {@link BadRecord}).
+ * entries. Its name has the index of a synced entry. A crash can leave a gap anywhere after that entry; elsewhere, a
+ * gap before that many intact records is damage (see {@link BadRecord}).
  *
  * <p>The mark costs one sync, before the first long sync. It then follows the log without syncs, because an outdated
  * mark only names an earlier entry. Only the thread that writes the log uses an instance.
