@@ -263,10 +263,11 @@ tests:
         eval_time: 20m
         exp_samples: []
   - name: "GroveCommitStalled fires"
+    # The last sample is from an election between two stalled leaders.
     interval: 15s
     input_series:
       - series: 'grove_raft_commit_stalled_seconds{job="grove", instance="m1"}'
-        values: '0 10+15x9'
+        values: '0 10+15x6 0'
       - series: 'grove_raft_progress_bound_seconds{job="grove", instance="m1"}'
         values: '4x10'
     promql_expr_test:

@@ -126,9 +126,10 @@ groups:
           runbook_url: docs/operate/runbook.md#groveelectionsoften
 
       - alert: GroveCommitStalled
-        # A leader that is replaced causes no alert, unless its successors stall too.
+        # A leader that is replaced causes no alert, unless its successors stall too. Their elections do not end it.
         expr: max by (job, namespace) (grove_raft_commit_stalled_seconds > grove_raft_progress_bound_seconds)
         for: 10s
+        keep_firing_for: 1m
         labels:
           severity: critical
         annotations:

@@ -66,19 +66,25 @@ final class Handover {
         long term = division.getInfo().getCurrentTerm();
         run();
         if (timing.transferMs() > 0) {
-            chooseSuccessor().ifPresent(successor -> resign(term, RaftPeers.id(successor)));
+            // Waits briefly, so that the nomination is sent before the transport closes.
+            chooseSuccessor()
+                    .map(successor -> resign(term, RaftPeers.id(successor)))
+                    .ifPresent(nomination -> Daemons.join(nomination, timing.electionTimeoutMinMs()));
         }
     }
 
     /**
      * Steps down, and asks a voter to stand for election at once. Unlike a transfer, this does not wait until that
      * voter has synced the whole log, which a stall may prevent. Does not block.
+     *
+     * @return the thread that sends the nomination
      */
-    void resign(long term, RaftPeerId successor) {
+    Thread resign(long term, RaftPeerId successor) {
         abstention.resigned();
         CompletableFuture<Void> _ = membership.stepDown(timing.requestTimeoutMs());
-        Daemons.create("grove-raft-resign", () -> succession.nominate(successor, term))
-                .start();
+        Thread nomination = Daemons.create("grove-raft-resign", () -> succession.nominate(successor, term));
+        nomination.start();
+        return nomination;
     }
 
     /** Does nothing unless this member leads and another can take over. Waits within a time limit. */

@@ -15,6 +15,7 @@ final class Resignation {
     private final CommitStall commits = new CommitStall();
     private final WriteStall writes;
     private final SuccessorSearch search;
+    private long overdueSinceMs = Long.MAX_VALUE;
 
     /**
      * The state of this member's disk.
@@ -38,13 +39,15 @@ final class Resignation {
         writes.observe(log.role(), nowMs, electionTimeoutMs, disk.syncMs());
         Cause cause = commits.observe(log, nowMs, electionTimeoutMs).orElse(null);
         long evidenceMs = Math.max(commits.stalledMs(), disk.stalledMs());
+        boolean isOverdue = writes.isOverdue() && !log.isNextEntryInTransit();
+        overdueSinceMs = isOverdue ? Math.min(overdueSinceMs, nowMs) : Long.MAX_VALUE;
         if (cause == null && log.isLeader() && disk.stalledMs() > 0) {
             cause = Cause.DISK;
-        } else if (cause == null && writes.overdueMs() > 0 && !log.isNextEntryInTransit()) {
-            // Only the time beyond the bound counts, so the first trial election never suffices. It may have succeeded
-            // because a stall of the followers has just ended.
+        } else if (cause == null && isOverdue) {
+            // Only the time since this suspicion counts, so the first trial election never suffices. It may have
+            // succeeded because a stall of all disks is just ending.
             cause = Cause.UNKNOWN;
-            evidenceMs = writes.overdueMs();
+            evidenceMs = nowMs - overdueSinceMs;
         }
         List<RaftPeerId> winners =
                 search.poll(cause == null ? List.of() : voters, evidenceMs, nowMs, electionTimeoutMs);

@@ -129,7 +129,7 @@ final class StepDownMonitor {
 
     private void resign(long term, Resignation.Decision decision) {
         since = Timestamp.currentTime();
-        handover.resign(term, decision.successor());
+        Thread _ = handover.resign(term, decision.successor());
         LOG.warn(
                 "event=commit_stalled term={} cause={} for_ms={} successor={}: stepping down",
                 term,

@@ -86,8 +86,8 @@ final class WriteStall {
         return boundMs;
     }
 
-    /** By how much the wait in the current term exceeds the progress bound; otherwise 0. For the observing thread. */
-    long overdueMs() {
-        return wasWaiting ? Math.max(0, waitedInTermMs - boundMs) : 0;
+    /** Whether the wait in the current term exceeds the progress bound. For the observing thread. */
+    boolean isOverdue() {
+        return wasWaiting && waitedInTermMs > boundMs;
     }
 }

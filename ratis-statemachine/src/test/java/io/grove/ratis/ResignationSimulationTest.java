@@ -17,6 +17,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.impl.ServerImplUtils;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -123,6 +124,19 @@ class ResignationSimulationTest {
         }
     }
 
+    /** A follower whose disk hangs may still count as receiving data, so that the leader is not suspected meanwhile. */
+    @Test
+    void aStallOfAllDisksCausesNoElectionWhenTheFollowersRecoverFirst() {
+        for (int forMs = 1_000; forMs < 30_000; forMs += 370) {
+            Disk follower = Disk.stalled(FAULT_MS, forMs);
+            Simulation simulation =
+                    new Simulation(List.of(Disk.stalled(FAULT_MS, forMs + 300), follower, follower), NEVER);
+            simulation.delivery = Delivery.ADVANCING;
+
+            assertThat(simulation.run()).as("%d ms", forMs).isEmpty();
+        }
+    }
+
     private static List<Disk> disks(int voters, IntFunction<Disk> disk) {
         return IntStream.range(0, voters).mapToObj(disk).toList();
     }
@@ -140,6 +154,7 @@ class ResignationSimulationTest {
         private final WriteStall writes = new WriteStall(() -> this.commitIndex);
         private final Resignation resignation = new Resignation(writes, new SuccessorSearch(this::trialElection));
         private final long rejectsFromMs;
+        private Delivery delivery = Delivery.WAITING;
         private long nowMs;
         private long commitIndex;
         private long appendedMs;
@@ -229,7 +244,7 @@ class ResignationSimulationTest {
         private FollowerStatus status(RaftPeerId id) {
             return disk(id).equals(DOWN)
                     ? FollowerStatus.UNKNOWN
-                    : new FollowerStatus(syncedIndex(disk(id)), 0, Delivery.WAITING);
+                    : new FollowerStatus(syncedIndex(disk(id)), 0, delivery);
         }
 
         private long syncedIndex(Disk disk) {

@@ -40,7 +40,7 @@ class WriteStallTest {
         write(0);
         observe(Role.READY_LEADER, 60_000);
         assertThat(stall.stalledMs()).isZero();
-        assertThat(stall.overdueMs()).isZero();
+        assertThat(stall.isOverdue()).isFalse();
     }
 
     @Test
@@ -49,14 +49,14 @@ class WriteStallTest {
         observe(Role.READY_LEADER, BOUND_MS + 1_000);
 
         assertThat(stall.stalledMs()).isEqualTo(BOUND_MS + 1_000);
-        assertThat(stall.overdueMs()).isEqualTo(1_000);
+        assertThat(stall.isOverdue()).isTrue();
     }
 
     @Test
     void aLeaderThatNeverAcceptsWritesBecomesOverdue() {
         observe(Role.NEW_LEADER, BOUND_MS + 1_000);
 
-        assertThat(stall.overdueMs()).isEqualTo(1_000);
+        assertThat(stall.isOverdue()).isTrue();
     }
 
     @Test
@@ -72,7 +72,7 @@ class WriteStallTest {
         stall.given();
         observe(Role.READY_LEADER, 1_000);
         assertThat(stall.stalledMs()).isEqualTo(BOUND_MS + 2_000);
-        assertThat(stall.overdueMs()).isZero();
+        assertThat(stall.isOverdue()).isFalse();
     }
 
     @Test
