@@ -5,13 +5,11 @@ import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
 import io.grove.server.config.ZooKeeperSettings;
 import io.grove.server.endpoint.EndpointServices;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.io.File;
 import java.lang.management.ManagementFactory;
 import java.lang.management.OperatingSystemMXBean;
 import java.lang.management.RuntimeMXBean;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -71,16 +69,17 @@ final class ServerReport {
     }
 
     String directorySizes() {
-        long bytes = bytes(services.config().get(Settings.DATA));
+        long bytes = bytes(services.config().get(Settings.DATA).toFile());
         return "datadir_size: " + bytes + "\nlogdir_size: " + bytes + "\n";
     }
 
-    private static long bytes(Path directory) {
-        try (Stream<Path> files = Files.walk(directory)) {
-            return files.mapToLong(file -> file.toFile().length()).sum();
-        } catch (IOException | UncheckedIOException changing) {
-            return 0; // A file was deleted meanwhile; the next call will be correct.
-        }
+    /** A file that is renamed or deleted meanwhile counts as empty. */
+    private static long bytes(File file) {
+        File[] content = Files.isSymbolicLink(file.toPath()) ? null : file.listFiles();
+        return file.length()
+                + (content == null
+                        ? 0
+                        : Stream.of(content).mapToLong(ServerReport::bytes).sum());
     }
 
     String environment() {
