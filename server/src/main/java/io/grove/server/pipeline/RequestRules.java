@@ -94,13 +94,12 @@ final class RequestRules {
                 Reply.Rejection rejection = ReadRules.check(read, this);
                 yield rejection == null ? checkWeight(read) : rejection;
             }
-            case Request.RearmWatches rearm -> checkWeight(rearm);
             case Request.AddWatch add ->
                 add.watch().id() == 0
                         ? Reply.Rejection.badArguments("watch_id 0 is not allowed")
                         : checkPath(add.watch().path().value());
             case Request.Malformed malformed -> malformed.rejection();
-            case Request.Sync _, Request.RemoveWatch _, Request.FindWatch _ -> null;
+            case Request.Sync _, Request.RemoveWatch _, Request.RearmWatches _, Request.FindWatch _ -> null;
             case Request.Elsewhere _, Request.WhoAmI _, Request.Authenticate _, Request.Identified _ -> null;
         };
     }
@@ -164,10 +163,19 @@ final class RequestRules {
         return checkBytes(what, bytes, requestBytesMax, Settings.REQUEST_BYTES_MAX);
     }
 
-    /** Rejects requests that could never be admitted; they would wait or be retried forever. */
-    private Reply.@Nullable Rejection checkWeight(Request request) {
+    /**
+     * What a request counts for while it is in flight. A client can neither split a restore of its watches nor learn of
+     * its failure, so a restore never counts for more than can be admitted.
+     */
+    long weight(Request request) {
+        long bytes = RequestWeight.of(request);
+        return request instanceof Request.RearmWatches ? Math.min(bytes, bytesInFlightMax / 2) : bytes;
+    }
+
+    /** Rejects reads that could never be admitted; they would wait or be retried forever. */
+    private Reply.@Nullable Rejection checkWeight(Request.Read read) {
         return checkBytes(
-                "the decoded request", RequestWeight.of(request), bytesInFlightMax, Settings.BYTES_IN_FLIGHT_MAX);
+                "the decoded request", RequestWeight.of(read), bytesInFlightMax, Settings.BYTES_IN_FLIGHT_MAX);
     }
 
     private static Reply.@Nullable Rejection checkBytes(String what, long bytes, int bytesMax, Setting<?> setting) {

@@ -15,7 +15,6 @@ import io.grove.server.request.OpenSessionParams;
 import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply;
 import io.grove.server.request.Request;
-import io.grove.server.request.RequestWeight;
 import io.grove.server.session.MovedPassword;
 import io.grove.server.session.OutboundFrame;
 import io.grove.server.session.SecretHash;
@@ -234,7 +233,7 @@ public final class SessionStream {
 
     /** Validates a request and estimates its size. Any thread may call it. */
     public CheckedRequest check(Request request) {
-        return new CheckedRequest(request, rules.check(request), RequestWeight.of(request));
+        return new CheckedRequest(request, rules.check(request), rules.weight(request));
     }
 
     /** Checks a request that has just arrived, and submits it. */

@@ -122,10 +122,10 @@ final class SizeLimitsTest {
     }
 
     @Test
-    void watchesAreRestoredBeyondTheRequestLimit() {
+    void watchesAreRestoredBeyondTheLimitsForOtherRequests() {
         try (WireConnection client = connect()) {
-            assertThat(ask(client, OpCode.setWatches, missingZnodes(5_000))).isZero();
-            assertThat(ask(client, OpCode.create, create("/missing-4999"))).isZero();
+            assertThat(ask(client, OpCode.setWatches, missingZnodes(15_000))).isZero();
+            assertThat(ask(client, OpCode.create, create("/missing-14999"))).isZero();
 
             assertThat(client.takeEvents()).hasSize(1);
         }
@@ -135,7 +135,7 @@ final class SizeLimitsTest {
     @Test
     void watchesThatCannotBeRestoredCloseTheConnection() {
         try (WireConnection client = connect()) {
-            client.send(OpCode.setWatches, missingZnodes(20_000));
+            client.send(OpCode.setWatches, missingZnodes(250_001));
 
             assertThat(client.receive()).isNull();
         }
