@@ -23,6 +23,11 @@ public record CommandEnvelope(
         return new CommandEnvelope(sessionId, attachEpoch, writeNumber, acknowledged, caller, other);
     }
 
+    /** A copy of this envelope that acknowledges the results up to a write number. */
+    public CommandEnvelope acknowledging(long number) {
+        return new CommandEnvelope(sessionId, attachEpoch, writeNumber, number, caller, command);
+    }
+
     /** A command of the ensemble itself. */
     public static CommandEnvelope ofEnsemble(Command command) {
         return ofEnsemble(Caller.ENSEMBLE, command);

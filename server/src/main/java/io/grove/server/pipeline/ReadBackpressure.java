@@ -46,8 +46,10 @@ final class ReadBackpressure {
     private final SessionLane lane;
     private final AdmissionController.Share share;
 
-    /** The estimated size of the responses to the reads that wait in the session's queue. */
-    private long waitingBytes;
+    /** The estimated size of the responses to all reads that have entered the session's queue, and that have left it. */
+    private long addedBytes;
+
+    private long removedBytes;
     /**
      * The pending writes that are larger than all later ones. They bound a read's response size, because a read may
      * return the data of an earlier write.
@@ -139,9 +141,13 @@ final class ReadBackpressure {
             return new Read(response, 0, false);
         }
         long bytes = response.bytes(largestWriteBytes());
-        waitingBytes += bytes;
-        boolean mayPause = outbox.bytes() + waitingBytes > outbox.backlogBytes() || outbox.shouldWait(waitingBytes);
-        return new Read(response, bytes, mayPause);
+        addedBytes += bytes;
+        return new Read(response, bytes, mayPause(addedBytes - removedBytes));
+    }
+
+    /** Whether the last of the waiting reads whose responses have this total size may have to be paused. */
+    private boolean mayPause(long waitingBytes) {
+        return outbox.bytes() + waitingBytes > outbox.backlogBytes() || outbox.shouldWait(waitingBytes);
     }
 
     /** The estimated size of a response, if an earlier write may first store this many bytes. */
@@ -208,29 +214,35 @@ final class ReadBackpressure {
     private final class Read implements SessionLane.Backpressure {
         private final Estimate response;
         private final long bytes;
-        private boolean delaysWrites;
+        /** The value of {@link #addedBytes} that includes this read. */
+        private final long position = addedBytes;
 
-        private Read(Estimate response, long bytes, boolean delaysWrites) {
+        private boolean mayPause;
+        private boolean hasPaused;
+
+        private Read(Estimate response, long bytes, boolean mayPause) {
             this.response = response;
             this.bytes = bytes;
-            this.delaysWrites = delaysWrites;
+            this.mayPause = mayPause;
         }
 
+        /** Lets later writes go once the responses up to this one fit, so that a long pipeline keeps moving. */
         @Override
         public boolean delaysWrites() {
-            return delaysWrites;
+            mayPause = mayPause && mayPause(position - removedBytes);
+            return mayPause || hasPaused;
         }
 
         @Override
         public boolean pauses() {
             boolean pauses = ReadBackpressure.this.pauses(response);
-            delaysWrites |= pauses;
+            hasPaused |= pauses;
             return pauses;
         }
 
         @Override
         public void removed() {
-            waitingBytes -= bytes;
+            removedBytes += bytes;
         }
     }
 }

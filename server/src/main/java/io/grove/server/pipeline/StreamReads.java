@@ -154,6 +154,7 @@ final class StreamReads {
         watches.registerFor(read);
         CostlyRead costly = new CostlyRead(xid, read, bytes, aimed, slot);
         if (hasCapacity) {
+            costly.isInFlight = true;
             costly.submit();
         } else {
             costly.submitLater();
@@ -176,6 +177,9 @@ final class StreamReads {
         private final long responseBytes;
         private int deferrals;
 
+        /** Whether it counts in the stream's share of the requests in flight. Guarded by the state lock. */
+        private boolean isInFlight;
+
         /** Whether its response did not fit behind the earlier ones, and has to be computed again after them. */
         private boolean awaitsEarlier;
 
@@ -192,12 +196,13 @@ final class StreamReads {
             reads.costly().submit(new CostlyReads.Requester(connection.owner(), this::mayRun, this::computed), aimed);
         }
 
+        /** Does not wait for the stream's share, because the requests that hold it may be waiting for this read. */
         void submitLater() {
             Runnable again = () -> state.locked(() -> {
                 if (connection.isReleased() || !connection.outbox().isWanted(slot)) {
                     return;
                 }
-                if (admit(bytes, aimed) == null) {
+                if (reads.costly().check(connection.owner(), aimed) == null) {
                     submit();
                 } else {
                     submitLater();
@@ -224,11 +229,13 @@ final class StreamReads {
 
         private void computed(ServerResponse whole) {
             SessionOutbox outbox = connection.outbox();
-            OutboundFrame encoded = outbox.encode(new OutboundFrame.ResponseFrame(xid, whole));
-            ServerResponse response = limited(whole, FrameFacts.bytes(encoded));
+            // A list far beyond the limit must not be encoded: that alone could exhaust the heap.
+            ServerResponse encodable = limited(whole, ReplyWeight.ofListedText(whole.reply()));
+            OutboundFrame encoded = outbox.encode(new OutboundFrame.ResponseFrame(xid, encodable));
+            ServerResponse response = limited(encodable, FrameFacts.bytes(encoded));
             state.locked(() -> {
                 if (!connection.isReleased()) {
-                    share.release(bytes);
+                    leaveShare();
                     if (response.isRejected()) {
                         watches.unregisterFor(read);
                     }
@@ -238,6 +245,13 @@ final class StreamReads {
             if (!outbox.fillIfItFits(slot, frame)) {
                 awaitsEarlier = true;
                 submitLater();
+            }
+        }
+
+        private void leaveShare() {
+            if (isInFlight) {
+                isInFlight = false;
+                share.release(bytes);
             }
         }
     }

@@ -53,6 +53,14 @@ public final class ReplyWeight {
         };
     }
 
+    /** A lower bound for the encoded size of a reply: the names or paths that it lists. */
+    public static long ofListedText(Reply reply) {
+        if (reply instanceof Reply.Children children) {
+            return sum(children.names(), ReplyWeight::of);
+        }
+        return reply instanceof Reply.Ephemerals ephemerals ? sum(ephemerals.paths(), path -> of(path.value())) : 0;
+    }
+
     private static <T> long sum(List<T> parts, ToLongFunction<T> weight) {
         return parts.stream().mapToLong(weight).sum();
     }

@@ -425,8 +425,12 @@ public final class SessionLane {
             return;
         }
         List<WriteStep> sending = unsentUpToWaitingRead();
+        // A write that has waited acknowledges what the client has received meanwhile, to free the stored results.
+        long received = acknowledged.get();
         if (!sending.isEmpty()
-                && forwarder.send(sending.stream().map(step -> step.envelope).toList())) {
+                && forwarder.send(sending.stream()
+                        .map(step -> step.envelope.acknowledging(received))
+                        .toList())) {
             sending.forEach(step -> step.isSent = true);
             unsentWrites -= sending.size();
             lastSentNumber = Math.max(lastSentNumber, sending.getLast().envelope.writeNumber());
@@ -483,13 +487,7 @@ public final class SessionLane {
     public void replace(long writeNumber, Command command) {
         for (Step step : steps) {
             if (step instanceof WriteStep write && write.envelope.writeNumber() == writeNumber) {
-                write.envelope = new CommandEnvelope(
-                        sessionId,
-                        attachEpoch,
-                        writeNumber,
-                        write.envelope.acknowledged(),
-                        write.envelope.caller(),
-                        command);
+                write.envelope = write.envelope.with(command);
                 return;
             }
         }

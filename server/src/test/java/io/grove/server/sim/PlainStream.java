@@ -8,9 +8,10 @@ import io.grove.server.request.ClientKind;
 import io.grove.server.request.Credential;
 import io.grove.server.request.OpenSessionParams;
 import io.grove.server.request.Reply;
+import io.grove.server.request.ReplyWeight;
 import io.grove.server.request.Request;
 import io.grove.server.session.OutboundFrame;
-import io.grove.server.session.ResponseEncoder;
+import io.grove.session.Session;
 import io.grove.tree.Caller;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,14 +25,26 @@ final class PlainStream {
     private long lastXid;
     private long lastWriteNumber;
     private Credential credential;
+    private long largestEncodedBytes;
 
     private PlainStream(SimMember member, ClientKind kind) {
         this.member = member;
         this.kind = kind;
         RequestPipeline pipeline = member.core().pipeline();
         stream = kind == ClientKind.GROVE
-                ? pipeline.connect(Caller.ANONYMOUS, member.time(), () -> {}, ResponseEncoder.NONE)
-                : pipeline.connectUnnumbered(Caller.ANONYMOUS, member.time(), () -> {}, ResponseEncoder.NONE);
+                ? pipeline.connect(Caller.ANONYMOUS, member.time(), () -> {}, this::encode)
+                : pipeline.connectUnnumbered(Caller.ANONYMOUS, member.time(), () -> {}, this::encode);
+    }
+
+    private OutboundFrame encode(OutboundFrame.ResponseFrame frame) {
+        largestEncodedBytes =
+                Math.max(largestEncodedBytes, ReplyWeight.of(frame.response().reply()));
+        return frame;
+    }
+
+    /** The size of the largest response that the member has asked the endpoint to encode in advance. */
+    long largestEncodedBytes() {
+        return largestEncodedBytes;
     }
 
     static PlainStream open(SimMember member, ClientKind kind) {
@@ -55,7 +68,11 @@ final class PlainStream {
     }
 
     boolean hasSession() {
-        return member.core().state().sessions().find(credential.sessionId()) != null;
+        return session() != null;
+    }
+
+    Session session() {
+        return member.core().state().sessions().find(credential.sessionId());
     }
 
     SessionStream stream() {

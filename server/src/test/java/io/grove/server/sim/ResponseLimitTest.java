@@ -3,6 +3,7 @@ package io.grove.server.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.command.Command;
+import io.grove.command.Expected;
 import io.grove.server.config.Settings;
 import io.grove.server.config.TestConfig;
 import io.grove.server.request.ClientKind;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @CsvSource({"GROVE, 1000", "GROVE, 1", "ZOOKEEPER, 1000", "ZOOKEEPER, 1"})
 class ResponseLimitTest {
     private static final int OUTBOX_BYTES = 200_000;
+    private static final int REQUESTS_MAX = 500;
     private static final int NAME_CHARS = 3_000;
     private static final ZnodePath PARENT = new ZnodePath("/parent");
     private static final Query GET = new Query.Get(PARENT);
@@ -40,6 +42,7 @@ class ResponseLimitTest {
         member = new SimMember(new TestConfig()
                 .with(Settings.OUTBOX_BYTES_MAX, OUTBOX_BYTES)
                 .with(Settings.OUTBOXES_BYTES_MAX, kind == ClientKind.GROVE ? 100 * OUTBOX_BYTES : 2 * OUTBOX_BYTES)
+                .with(Settings.REQUESTS_IN_FLIGHT_MAX, REQUESTS_MAX)
                 .with(Settings.CHEAP_READ_MAX, cheapReadMax)
                 .build());
         client = PlainStream.open(member, kind);
@@ -56,6 +59,7 @@ class ResponseLimitTest {
         Reply.Rejection rejection = (Reply.Rejection) replies.getFirst();
         assertThat(rejection.reason()).isEqualTo(RejectionReason.TOO_LARGE);
         assertThat(rejection.metadata()).containsEntry("limit", Integer.toString(OUTBOX_BYTES));
+        assertThat(client.largestEncodedBytes()).isLessThan(OUTBOX_BYTES);
         assertThat(member.core().counts().requestsInFlight()).isZero();
     }
 
@@ -94,6 +98,60 @@ class ResponseLimitTest {
         assertThat(member.core().counts().batcherQueue()
                         + member.core().counts().batchesInFlight())
                 .isGreaterThan(50);
+    }
+
+    @Test
+    void aPipelineOfCommitsKeepsMovingBeyondTheBacklogLimit() {
+        create("/small", 10);
+        Command.Multi commit = new Command.Multi(List.of(
+                new Command.SetData(ZnodePath.ROOT, new byte[1_000], Expected.ANY),
+                new Command.ReadData(new ZnodePath("/small"))));
+        for (int i = 0; i < 200; i++) {
+            client.submit(new Request.Write(commit, null));
+        }
+
+        int answered = 0;
+        int rounds = 0;
+        for (int ms = 0; ms < 5_000 && answered < 200; ms++) {
+            member.time().advance(1);
+            int arrived = client.replies().size();
+            answered += arrived;
+            rounds += Integer.signum(arrived);
+        }
+
+        assertThat(answered).isEqualTo(200);
+        assertThat(rounds).isLessThan(50);
+    }
+
+    @Test
+    void commitsThatWereHeldBackReleaseTheResultsThatTheClientHasReceived() {
+        Collections.nCopies(20, commitThatReads(1)).forEach(client::submit);
+
+        int written = 1;
+        for (int ms = 0; ms < 1_000; ms++) {
+            member.time().advance(1);
+            written += client.replies().size();
+            client.stream().acknowledged(written);
+        }
+
+        assertThat(written).isEqualTo(21);
+        assertThat(client.session().window().recorded().size()).isLessThan(5);
+    }
+
+    @Test
+    void laterRequestsCannotKeepAReadFromBeingComputedAgain() {
+        createChildren(OUTBOX_BYTES / NAME_CHARS - 2);
+        client.submit(read(LIST));
+        client.submit(read(LIST));
+        member.time().advance(5);
+        List<Reply> replies = new ArrayList<>(client.replies());
+        for (int i = 0; i < REQUESTS_MAX / 2 + 10; i++) {
+            var _ = client.stream().submit(1, 0, read(GET));
+        }
+
+        replies.addAll(replies());
+
+        assertThat(replies).filteredOn(Reply.Children.class::isInstance).hasSize(2);
     }
 
     private void createChildren(int count) {
