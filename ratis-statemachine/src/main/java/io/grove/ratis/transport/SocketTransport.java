@@ -156,7 +156,7 @@ final class SocketTransport implements RaftServerRpc, MemberStreams {
                 settings.silence(),
                 probe,
                 receipts,
-                () -> prepare(peer),
+                () -> spares.prepareAfresh(peer, () -> dial(peer)),
                 silentMs -> settings.silence().stalled(peer, silentMs));
     }
 

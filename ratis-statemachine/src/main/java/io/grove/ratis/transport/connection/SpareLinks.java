@@ -101,6 +101,17 @@ public final class SpareLinks {
         return opened(peer, opening);
     }
 
+    /**
+     * Like {@link #prepare}, with an attempt that begins after this call. The end of an earlier attempt says nothing
+     * about the network's present state.
+     */
+    public CompletableFuture<Void> prepareAfresh(RaftPeerId peer, Opening opening) {
+        return beingOpened
+                .getOrDefault(peer, CompletableFuture.completedFuture(null))
+                .exceptionally(_ -> null)
+                .thenCompose(_ -> prepare(peer, opening));
+    }
+
     /** Opens a connection in the background, unless one is kept that will last for a while. */
     public void ensure(RaftPeerId peer, Opening opening) {
         Spare spare = spares.get(peer);
