@@ -46,9 +46,9 @@ final class ReadBackpressure {
     private final SessionLane lane;
     private final AdmissionController.Share share;
 
-    /** The estimated size of the responses to all reads that have entered the session's queue, and that have left it. */
+    /** The estimated size of the responses to all reads that have entered the session's queue. */
     private long addedBytes;
-
+    /** The same for the reads that have left it. */
     private long removedBytes;
     /**
      * The pending writes that are larger than all later ones. They bound a read's response size, because a read may
