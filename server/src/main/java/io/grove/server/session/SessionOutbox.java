@@ -3,7 +3,6 @@ package io.grove.server.session;
 import io.grove.server.request.Overload;
 import io.grove.server.request.Reply;
 import io.grove.server.watch.EventBatch;
-import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -56,27 +55,14 @@ public final class SessionOutbox {
     /** How often a large frame asks again for room in the send buffers. */
     private static final long ROOM_RETRY_MS = 20;
 
-    /** A queue that has held this many frames is replaced when it is empty, because it never shrinks. */
-    private static final int LARGE_QUEUE = 256;
-
     private final OutboxLimits limits;
     private final OutboxBudget budget;
     private final OutboxAccount account;
+    private final OutboxQueue queue;
     private final Executor executor;
     private final Runnable drain;
     private final ResponseEncoder encoder;
     private volatile String tenant = "";
-
-    /** Each entry is a {@link Slot}, or an {@link EventBatch} that other outboxes may hold too. */
-    private ArrayDeque<Object> entries = new ArrayDeque<>();
-
-    private boolean isQueueLarge;
-    /** The size of the waiting frames as messages. */
-    private long bytes;
-    /** The response that does not count against the limit, while it waits. */
-    private @Nullable Slot largest;
-    /** The last polled entry: the transport holds it until it polls the next one. */
-    private @Nullable Object taken;
 
     private long lastZxid;
     /** The highest zxid of the polled frames. */
@@ -93,13 +79,13 @@ public final class SessionOutbox {
 
     /** The position of one frame, which may still be missing. Guarded by its outbox. */
     public static final class Slot {
-        private @Nullable OutboundFrame frame;
-        private long bytes;
-        private boolean isDropped;
+        @Nullable OutboundFrame frame;
+        long bytes;
+        boolean isDropped;
 
         private Slot() {}
 
-        private boolean isResponse() {
+        boolean isResponse() {
             return frame instanceof OutboundFrame.ResponseFrame || frame instanceof OutboundFrame.Encoded;
         }
     }
@@ -115,6 +101,7 @@ public final class SessionOutbox {
         this.limits = limits;
         this.budget = budget;
         this.account = new OutboxAccount(budget, this);
+        this.queue = new OutboxQueue(account);
         this.executor = executor;
         this.drain = drain;
         this.encoder = encoder;
@@ -217,7 +204,7 @@ public final class SessionOutbox {
 
     /** Whether no frame waits before a position. */
     public synchronized boolean isNext(Slot slot) {
-        return entries.peekFirst() == slot;
+        return queue.isFirst(slot);
     }
 
     /** Encodes a response, which may take long, for a position. Needs no lock. */
@@ -244,7 +231,7 @@ public final class SessionOutbox {
         long size = FrameFacts.bytes(frame);
         boolean wake;
         synchronized (this) {
-            if (!slot.isDropped && !isNext(slot) && bytes + size > limits.bytesMax()) {
+            if (!slot.isDropped && !isNext(slot) && queue.bytes() + size > limits.bytesMax()) {
                 return false;
             }
             wake = put(slot, frame, size);
@@ -262,8 +249,7 @@ public final class SessionOutbox {
             return overflow(size);
         }
         awaited--;
-        bytes += size;
-        charge(slot, size);
+        queue.filled(slot, size);
         return needsWaking();
     }
 
@@ -283,7 +269,7 @@ public final class SessionOutbox {
             return add(slot, size);
         }
         isEnded = true;
-        addLast(slot, size);
+        queue.add(slot, size);
         // Always wake the endpoint: even while it waits for its transport, it can send the last frame or report the end
         // in another way.
         isWoken = true;
@@ -291,71 +277,27 @@ public final class SessionOutbox {
     }
 
     private boolean add(Slot slot, long size) {
-        if (entries.size() >= limits.framesMax() || !fits(slot, size)) {
+        if (queue.size() >= limits.framesMax() || !fits(slot, size)) {
             slot.isDropped = true;
             return overflow(size);
         }
-        addLast(slot, size);
+        queue.add(slot, size);
         return needsWaking();
     }
 
-    private void addLast(Slot slot, long size) {
-        charge(slot, size);
-        enqueue(slot);
-    }
-
-    private void charge(Slot slot, long size) {
-        if (slot.isResponse() && size > largestBytes()) {
-            largest = slot;
-        }
-        slot.bytes = size;
-        account.charge(size, 0);
-    }
-
-    private long largestBytes() {
-        return largest == null ? 0 : largest.bytes;
-    }
-
     private boolean add(EventBatch batch) {
-        long size = messageBytes(batch);
-        if (entries.size() >= limits.framesMax() || bytes + size - largestBytes() > limits.bytesMax()) {
+        long size = OutboxQueue.messageBytes(batch);
+        if (queue.size() >= limits.framesMax() || queue.bytes() + size - queue.largestBytes() > limits.bytesMax()) {
             return overflow(size);
         }
-        boolean isBehind = bytes >= backlogBytes()
-                || entries.size() >= limits.framesMax() / 4
-                || (bytes > SMALL_BYTES && budget.isHalfFull());
-        enqueue(batch);
-        account.charge(REFERENCE_BYTES, batch.retain());
+        boolean isBehind = queue.bytes() >= backlogBytes()
+                || queue.size() >= limits.framesMax() / 4
+                || (queue.bytes() > SMALL_BYTES && budget.isHalfFull());
+        queue.add(batch);
         if (isBehind) {
             account.backlogGrown(size, hasNext());
         }
         return needsWaking();
-    }
-
-    private void enqueue(Object entry) {
-        entries.addLast(entry);
-        isQueueLarge |= entries.size() > LARGE_QUEUE;
-        bytes += messageBytes(entry);
-    }
-
-    private static long messageBytes(Object entry) {
-        return entry instanceof EventBatch batch ? FRAME_OVERHEAD_BYTES + batch.messageBytes() : ((Slot) entry).bytes;
-    }
-
-    private static @Nullable OutboundFrame frameOf(@Nullable Object entry) {
-        if (entry instanceof EventBatch batch) {
-            return new OutboundFrame.Events(batch.zxid(), false, batch.events());
-        }
-        return entry instanceof Slot slot ? slot.frame : null;
-    }
-
-    private void release(@Nullable Object entry) {
-        if (entry instanceof EventBatch batch) {
-            account.charge(-REFERENCE_BYTES, -batch.release());
-        } else if (entry instanceof Slot slot) {
-            slot.isDropped = true;
-            account.charge(-slot.bytes, 0);
-        }
     }
 
     /**
@@ -363,8 +305,8 @@ public final class SessionOutbox {
      * only frames that cannot wait, such as a flood of rejections, can exhaust it.
      */
     private boolean fits(Slot slot, long size) {
-        long exempt = Math.max(largestBytes(), slot.isResponse() ? size : 0);
-        return bytes + size - exempt <= limits.bytesMax()
+        long exempt = Math.max(queue.largestBytes(), slot.isResponse() ? size : 0);
+        return queue.bytes() + size - exempt <= limits.bytesMax()
                 && (account.ownBytes() <= SMALL_BYTES || !budget.isExhausted());
     }
 
@@ -381,13 +323,13 @@ public final class SessionOutbox {
         if (isEnded) {
             return false;
         }
-        if (bytes >= backlogBytes() || awaited >= BACKLOG_AWAITED) {
+        if (queue.bytes() >= backlogBytes() || awaited >= BACKLOG_AWAITED) {
             return true;
         }
-        if (bytes + size <= SMALL_BYTES || !isCrowded()) {
+        if (queue.bytes() + size <= SMALL_BYTES || !isCrowded()) {
             return false;
         }
-        return bytes > SMALL_BYTES || awaited > 0 || !canSend(size);
+        return queue.bytes() > SMALL_BYTES || awaited > 0 || !canSend(size);
     }
 
     /** Like {@link #shouldWait(long)}, for the response of a reserved position. */
@@ -397,7 +339,7 @@ public final class SessionOutbox {
 
     /** Whether a large response would be sent at once, if nothing were queued before it. */
     private boolean canSend(long size) {
-        boolean isSendingLarge = taken != null && messageBytes(taken) > SMALL_BYTES;
+        boolean isSendingLarge = queue.takenBytes() > SMALL_BYTES;
         return !isSendingLarge && !account.isBlocked() && budget.hasRoomFor(size, account.isSlow());
     }
 
@@ -444,7 +386,7 @@ public final class SessionOutbox {
     }
 
     private boolean overflow(long size) {
-        return drop((bytes + size) + " bytes would be queued for it; the limit is " + limits.bytesMax() + " or "
+        return drop((queue.bytes() + size) + " bytes would be queued for it; the limit is " + limits.bytesMax() + " or "
                 + limits.framesMax() + " frames, and less while the buffers for all clients are full");
     }
 
@@ -479,8 +421,7 @@ public final class SessionOutbox {
     }
 
     private boolean hasNext() {
-        Object first = entries.peekFirst();
-        return first != null && (!(first instanceof Slot slot) || slot.frame != null || marksAhead > 0);
+        return queue.isFirstReady() || (queue.size() > 0 && marksAhead > 0);
     }
 
     /**
@@ -491,10 +432,9 @@ public final class SessionOutbox {
         releaseTaken();
         account.unblock();
         progressed();
-        Object first = entries.peekFirst();
-        OutboundFrame frame = frameOf(first);
-        if (first != null && frame != null) {
-            return mayBeSent(messageBytes(first)) ? take(first, frame) : withhold();
+        OutboundFrame frame = queue.first();
+        if (frame != null) {
+            return mayBeSent(queue.firstBytes()) ? take(frame) : withhold();
         }
         if (marksAhead > 0) {
             marksAhead--;
@@ -509,10 +449,8 @@ public final class SessionOutbox {
         return size <= SMALL_BYTES || budget.network().makeRoom(size, false);
     }
 
-    private OutboundFrame take(Object first, OutboundFrame frame) {
-        taken = entries.removeFirst();
-        bytes -= messageBytes(first);
-        largest = first == largest ? null : largest;
+    private OutboundFrame take(OutboundFrame frame) {
+        queue.take();
         if (frame.isLast()) {
             releaseTaken();
             drained();
@@ -539,18 +477,15 @@ public final class SessionOutbox {
     }
 
     private void drained() {
-        account.drained(entries.isEmpty());
-        if (isQueueLarge && entries.isEmpty()) {
-            entries = new ArrayDeque<>();
-            isQueueLarge = false;
-        }
+        account.drained(queue.size() == 0);
+        queue.shrink();
     }
 
     /** The transport takes no more until the client reads. The outbox counts as blocked until the next poll. */
     public void transportFull() {
         synchronized (this) {
             drained();
-            if (!isEnded || entries.size() > 1) {
+            if (!isEnded || queue.size() > 1) {
                 account.block();
             }
         }
@@ -569,21 +504,16 @@ public final class SessionOutbox {
 
     /** Stops counting the last polled frame, because the transport has sent it or counts it itself. */
     public synchronized void releaseTaken() {
-        release(taken);
-        taken = null;
+        queue.releaseTaken();
     }
 
     /** Drops all frames and accepts no more, because the stream is gone. */
     public synchronized void discard() {
-        entries.forEach(this::release);
-        entries.clear();
-        releaseTaken();
+        queue.clear();
         account.unblock();
         drained();
         awaited = 0;
         marksAhead = 0;
-        bytes = 0;
-        largest = null;
         isEnded = true;
     }
 
@@ -597,18 +527,18 @@ public final class SessionOutbox {
      * that client's resources.
      */
     public synchronized boolean isAtEnd() {
-        return isEnded && entries.size() == 1;
+        return isEnded && queue.size() == 1;
     }
 
     /** The last frame of the stream, while it is still queued; null if it was not added yet, or is already sent. */
     public synchronized @Nullable OutboundFrame last() {
-        OutboundFrame frame = frameOf(entries.peekLast());
+        OutboundFrame frame = queue.last();
         return frame != null && frame.isLast() ? frame : null;
     }
 
     /** Number of waiting frames. */
     public synchronized int size() {
-        return entries.size();
+        return queue.size();
     }
 
     /**
@@ -626,6 +556,6 @@ public final class SessionOutbox {
 
     /** Estimated size of the waiting frames, as if no other outbox shared them. */
     public synchronized long bytes() {
-        return bytes;
+        return queue.bytes();
     }
 }
