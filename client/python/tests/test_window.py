@@ -1,4 +1,4 @@
-"""The limit on the size of the requests in flight."""
+"""The size limit for the requests in flight."""
 
 from grove._window import Pending, Window
 from grove.v1.session_pb2 import Request

@@ -15,7 +15,7 @@ final class WriteStall {
     private static final int TIMEOUTS = 5;
     private static final int EXCHANGES = 20;
 
-    /** The limit on the bound's part for syncs and round trips, so that one long stall does not hide the next. */
+    /** The most that syncs and round trips add to the bound, so that one long stall does not hide the next. */
     private static final long EXCHANGES_MS_MAX = 30_000;
 
     private final LongSupplier lastWrite;
