@@ -37,7 +37,7 @@ interface LocalLog {
         return CompletableFuture.failedFuture(new ProposalException(ProposalException.Reason.CLOSED, NOT_RUNNING));
     }
 
-    default void confirmLeadership(long term, long spacingMs, Runnable confirmed) {}
+    default void confirmLeadership(long term, @Nullable TermAck witness, long spacingMs, Runnable confirmed) {}
 
     default void findReadPoint(long term, @Nullable TermAck witness, LongConsumer found) {}
 

@@ -38,8 +38,8 @@ final class RatisConfirmations {
         this.admission = admission;
     }
 
-    void confirmLeadership(long term, long spacingMs, Runnable confirmed) {
-        majority.confirm(division, term, spacingMs, confirmed);
+    void confirmLeadership(long term, @Nullable TermAck witness, long spacingMs, Runnable confirmed) {
+        majority.confirm(division, term, witness, spacingMs, confirmed);
     }
 
     /**

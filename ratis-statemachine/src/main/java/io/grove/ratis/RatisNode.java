@@ -265,8 +265,8 @@ public final class RatisNode implements ReplicatedLog, MembershipLog, Succession
     }
 
     @Override
-    public void confirmLeadership(long term, long spacingMs, Runnable confirmed) {
-        log.confirmLeadership(term, spacingMs, confirmed);
+    public void confirmLeadership(long term, @Nullable TermAck witness, long spacingMs, Runnable confirmed) {
+        log.confirmLeadership(term, witness, spacingMs, confirmed);
     }
 
     @Override

@@ -177,8 +177,8 @@ final class RunningLog implements LocalLog {
     }
 
     @Override
-    public void confirmLeadership(long term, long spacingMs, Runnable confirmed) {
-        confirmations.confirmLeadership(term, spacingMs, confirmed);
+    public void confirmLeadership(long term, @Nullable TermAck witness, long spacingMs, Runnable confirmed) {
+        confirmations.confirmLeadership(term, witness, spacingMs, confirmed);
     }
 
     @Override

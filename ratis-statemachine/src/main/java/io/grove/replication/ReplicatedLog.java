@@ -31,13 +31,15 @@ public interface ReplicatedLog extends AutoCloseable {
     Leadership leadership();
 
     /**
-     * Runs a task when a majority has confirmed, after this call, that this member leads in a term: no later leader was
-     * elected before the call. Writes nothing to the log. The task never runs if this member has lost that leadership.
+     * Runs a task when a majority has confirmed that this member leads in a term: no later leader was elected before
+     * this call, or before the {@code witness} was created. Writes nothing to the log. The task never runs if this
+     * member has lost that leadership.
      *
+     * @param witness the requesting member's acknowledgement of the term, so that this member need not ask it
      * @param spacingMs the followers get heartbeats for this purpose, but no more often than this
      * @param confirmed may run within the call, or on a thread of the log: it must be short, and must not block
      */
-    void confirmLeadership(long term, long spacingMs, Runnable confirmed);
+    void confirmLeadership(long term, @Nullable TermAck witness, long spacingMs, Runnable confirmed);
 
     /**
      * Finds the zxid that linearizable reads have to wait for: it includes everything that was committed before this

@@ -110,7 +110,9 @@ class MajorityTest {
                                 new TermAck(voter.member(), voter.admission(), term + 1),
                                 new TermAck(voter.member(), voter.admission() + 1, term),
                                 new TermAck(new MemberId("stranger"), 0, term)))
-                        .noneMatch(other -> readPoint(leader.node, term, other).isDone());
+                        .noneMatch(other -> readPoint(leader.node, term, other).isDone()
+                                || confirmation(leader.node, term, other).isDone());
+                assertThat(confirmation(leader.node, term, voter)).isDone();
             }
         }
     }
@@ -173,8 +175,12 @@ class MajorityTest {
     }
 
     private static CompletableFuture<Void> confirmation(RatisNode node, long term) {
+        return confirmation(node, term, null);
+    }
+
+    private static CompletableFuture<Void> confirmation(RatisNode node, long term, @Nullable TermAck witness) {
         CompletableFuture<Void> confirmed = new CompletableFuture<>();
-        node.confirmLeadership(term, 1, () -> confirmed.complete(null));
+        node.confirmLeadership(term, witness, 1, () -> confirmed.complete(null));
         return confirmed;
     }
 }

@@ -154,7 +154,7 @@ class PipeliningTest {
 
     private void awaitConfirmation() throws Exception {
         CompletableFuture<Void> confirmed = new CompletableFuture<>();
-        leader.node.confirmLeadership(leader.node.leadership().term(), 1, () -> confirmed.complete(null));
+        leader.node.confirmLeadership(leader.node.leadership().term(), null, 1, () -> confirmed.complete(null));
         confirmed.get(TestGroup.LIMIT.toSeconds(), TimeUnit.SECONDS);
     }
 }

@@ -3,6 +3,7 @@ package io.grove.ratis.transport;
 import io.grove.replication.TermAck;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -45,7 +46,8 @@ public final class Majority {
         }
     }
 
-    private record Request(long term, long askedNanos, long spacingMs, Runnable confirmed) {}
+    private record Request(
+            long term, long askedNanos, @Nullable TermAck witness, long spacingMs, Runnable confirmed) {}
 
     /**
      * The time of the newest pending confirmation request, and the shortest heartbeat interval that any of them asks
@@ -54,16 +56,17 @@ public final class Majority {
     private record Demand(long askedNanos, long spacingMs) {}
 
     /**
-     * Runs a task when a majority has confirmed this member as the leader of a term, after this call; never if it has
-     * lost that leadership.
+     * Runs a task when a majority has confirmed this member as the leader of a term, after this call or through the
+     * {@code witness}; never if it has lost that leadership.
      *
      * @param spacingMs a follower gets a heartbeat for this purpose when its last request is this old
      * @param confirmed must be short, and must not block
      */
-    public void confirm(RaftServer.Division division, long term, long spacingMs, Runnable confirmed) {
+    public void confirm(
+            RaftServer.Division division, long term, @Nullable TermAck witness, long spacingMs, Runnable confirmed) {
         synchronized (this) {
             if (requests.size() < REQUESTS_MAX) {
-                Request request = new Request(term, Timestamp.currentTimeNanos(), spacingMs, confirmed);
+                Request request = new Request(term, Timestamp.currentTimeNanos(), witness, spacingMs, confirmed);
                 requests.addLast(request);
                 demand = with(demand, request);
             }
@@ -124,9 +127,12 @@ public final class Majority {
             boolean leads = division.getInfo().isLeader();
             int waiting = requests.size();
             requests.removeIf(request -> !leads || request.term() != term);
-            while (!requests.isEmpty()
-                    && hasReplied(division, term, requests.getFirst().askedNanos(), null)) {
-                confirmed.add(requests.removeFirst().confirmed());
+            for (Iterator<Request> all = requests.iterator(); all.hasNext(); ) {
+                Request request = all.next();
+                if (hasReplied(division, term, request.askedNanos(), request.witness())) {
+                    all.remove();
+                    confirmed.add(request.confirmed());
+                }
             }
             if (requests.size() < waiting) {
                 Demand left = null;

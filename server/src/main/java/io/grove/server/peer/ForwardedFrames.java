@@ -14,6 +14,7 @@ import io.grove.peer.v1.Lost;
 import io.grove.replication.MemberId;
 import io.grove.replication.MemberStream;
 import io.grove.replication.ReplicatedLog;
+import io.grove.replication.TermAck;
 import io.grove.server.session.ActivityReport;
 import io.grove.server.session.Confirmation;
 import io.grove.server.time.FollowUp;
@@ -144,16 +145,19 @@ final class ForwardedFrames {
                     ReadFrames.request(sender, frame.getActivity()),
                     response -> onResponse.accept(ReadFrames.frame(response)));
         } else if (frame.hasActivity()) {
-            received(frame.getActivity(), onResponse);
+            received(sender, frame.getActivity(), onResponse);
         }
     }
 
-    private void received(Activity activity, Consumer<ForwardResponse> onResponse) {
+    private void received(String sender, Activity activity, Consumer<ForwardResponse> onResponse) {
         // A frame without a stamp carries only unverified heartbeats and pauses.
         if (activity.hasStamp()) {
             Set<SessionId> alive = sessions(activity.getSessionIdsList());
+            TermAck witness = activity.hasTerm()
+                    ? new TermAck(new MemberId(sender), activity.getAdmission(), activity.getTerm())
+                    : null;
             inbox.reportReceived(
-                    new ActivityReport(activity.getStamp(), alive, activity.getUrgent()),
+                    new ActivityReport(activity.getStamp(), alive, activity.getUrgent(), witness),
                     response -> onResponse.accept(message(response)));
         }
         activity.getUnverifiedList()

@@ -9,6 +9,7 @@ import io.grove.peer.v1.Confirmed;
 import io.grove.peer.v1.ForwardRequest;
 import io.grove.peer.v1.ForwardResponse;
 import io.grove.replication.MemberId;
+import io.grove.replication.TermAck;
 import io.grove.server.collection.FairQueue;
 import io.grove.server.session.ActivityReport;
 import io.grove.server.session.Confirmation;
@@ -218,6 +219,10 @@ final class PeerStream {
                         .setDurationMs(pause.durationMs())));
         if (report != null) {
             frame.setStamp(report.stamp()).setUrgent(report.isUrgent());
+            TermAck witness = report.termAck();
+            if (witness != null) {
+                frame.setTerm(witness.term()).setAdmission(witness.admission());
+            }
             report = null;
         }
         alive.clear();

@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends activity reports to the leader and receives their confirmations (LEASE_WITHIN_SESSION). The leader first renews
- * the sessions, and then has a majority confirm its leadership. It does not expire the sessions within their timeout;
- * and any later leader was elected after the report, and gives every session its full timeout. None of this is written
- * to the log.
+ * the sessions, and then has a majority confirm its leadership, in which the report counts for its sender. It does not
+ * expire the sessions within their timeout; and any later leader was elected after the report was made, and gives every
+ * session its full timeout. None of this is written to the log.
  *
  * <p>Thread-safe; never takes the state lock.
  */
@@ -69,7 +69,8 @@ final class Confirmations {
             received(report, reporter::responseReceived);
             return true;
         }
-        return forwarder.sendReport(report);
+        ReplicatedLog started = log;
+        return forwarder.sendReport(started == null ? report : report.with(started.witness()));
     }
 
     /** On the leader: handles a report from any member, including this one. */
@@ -81,6 +82,7 @@ final class Confirmations {
             return;
         }
         Confirmation granted = new Confirmation.Granted(report.stamp(), renewed.rejected());
-        started.confirmLeadership(renewed.term(), times.spacingMs(report), () -> response.accept(granted));
+        started.confirmLeadership(
+                renewed.term(), report.termAck(), times.spacingMs(report), () -> response.accept(granted));
     }
 }

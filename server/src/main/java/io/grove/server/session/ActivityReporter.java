@@ -195,7 +195,7 @@ public final class ActivityReporter {
         }
         // Drop the unsent heartbeats once they are sent, or once confirmations are overdue: after a long outage they
         // would renew the sessions of clients that have died since.
-        if (ports.sink().send(new ActivityReport(stamp, alive, isUrgent)) || isOverdue()) {
+        if (ports.sink().send(new ActivityReport(stamp, alive, isUrgent, null)) || isOverdue()) {
             unsent.clear();
         }
     }

@@ -80,6 +80,7 @@ public final class SessionOutbox {
     /** The position of one frame, which may still be missing. Guarded by its outbox. */
     public static final class Slot {
         @Nullable OutboundFrame frame;
+
         long bytes;
         boolean isDropped;
 

@@ -154,11 +154,14 @@ class PeerStreamTest {
     @Test
     void activityReportsGetResponses() {
         Set<SessionId> sessions = Set.of(new SessionId(3), new SessionId(5));
-        forwarder.sendReport(LEADER, new ActivityReport(0, sessions, false));
+        ActivityReport first = new ActivityReport(0, sessions, false, new TermAck(new MemberId("m1"), 9, 4));
+        forwarder.sendReport(LEADER, first);
         await().atMost(TestEnsemble.LONG).until(() -> senderInbox.responses.size() == 1);
-        forwarder.sendReport(LEADER, new ActivityReport(-7, Set.of(), true));
+        ActivityReport second = new ActivityReport(-7, Set.of(), true, null);
+        forwarder.sendReport(LEADER, second);
         await().atMost(TestEnsemble.LONG).until(() -> senderInbox.responses.size() == 2);
 
+        assertThat(leaderInbox.reports).containsExactly(first, second);
         assertThat(senderInbox.responses)
                 .containsExactly(new Confirmation.Granted(0, sessions), new Confirmation.NotLeading());
     }
@@ -274,7 +277,7 @@ class PeerStreamTest {
             forwarder.sendCommands(LEADER, List.of());
             return opened.get() > 2;
         });
-        ActivityReport report = new ActivityReport(0, Set.of(), false);
+        ActivityReport report = new ActivityReport(0, Set.of(), false, null);
 
         assertThat(forwarder.sendReport(LEADER, report)).isFalse();
         connected.complete(null);
@@ -406,6 +409,7 @@ class PeerStreamTest {
     static final class Inbox implements PeerInbox {
         final List<CommandEnvelope> commands = java.util.Collections.synchronizedList(new ArrayList<>());
         private final List<ReadIndexRequest> requests = new CopyOnWriteArrayList<>();
+        private final List<ActivityReport> reports = new CopyOnWriteArrayList<>();
         private final List<ReadIndexResponse> points = new CopyOnWriteArrayList<>();
         private final List<WritePause> pauses = new CopyOnWriteArrayList<>();
         private final AtomicInteger losses = new AtomicInteger();
@@ -440,6 +444,7 @@ class PeerStreamTest {
 
         @Override
         public void reportReceived(ActivityReport report, Consumer<Confirmation> response) {
+            reports.add(report);
             response.accept(
                     report.isUrgent()
                             ? new Confirmation.NotLeading()

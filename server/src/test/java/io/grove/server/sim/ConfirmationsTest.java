@@ -66,6 +66,18 @@ class ConfirmationsTest {
     }
 
     @Test
+    void aFollowersReportDoesNotWaitForTheLeadersHeartbeats() {
+        SessionStream stream = connect(node(false));
+        open(stream, TIMEOUT_MS);
+
+        for (int i = 0; i < 30; i++) {
+            stream.heartbeat();
+            ensemble.time.advance(TICK_MS + 30);
+            assertThat(frames(stream)).singleElement().isInstanceOf(OutboundFrame.Progress.class);
+        }
+    }
+
+    @Test
     void theHeartbeatOfAShortSessionDoesNotWaitForATick() {
         SessionStream stream = connect(node(false));
         open(stream, 2_000);

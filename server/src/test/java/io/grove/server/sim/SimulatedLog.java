@@ -489,7 +489,11 @@ public final class SimulatedLog {
         }
 
         @Override
-        public void confirmLeadership(long askedTerm, long spacingMs, Runnable confirmed) {
+        public void confirmLeadership(long askedTerm, @Nullable TermAck witness, long spacingMs, Runnable confirmed) {
+            if (witness != null && witness.term() == term && askedTerm == term && leader == this) {
+                confirmed.run();
+                return;
+            }
             time.schedule(
                     () -> {
                         boolean hasMajority = leader == this && term == askedTerm && isReachable();
@@ -508,12 +512,7 @@ public final class SimulatedLog {
         public void findReadPoint(long askedTerm, @Nullable TermAck witness, LongConsumer found) {
             int visible = oracle.sabotage.readsAtItsCommitIndex() ? leaderCommitted : committed.size();
             int index = leader == this ? visible : appliedIndex;
-            Runnable confirmed = () -> whenApplied(index, found);
-            if (witness != null && witness.term() == term && askedTerm == term && leader == this) {
-                confirmed.run();
-            } else {
-                confirmLeadership(askedTerm, ROUND_MS, confirmed);
-            }
+            confirmLeadership(askedTerm, witness, ROUND_MS, () -> whenApplied(index, found));
         }
 
         private void whenApplied(int index, LongConsumer found) {

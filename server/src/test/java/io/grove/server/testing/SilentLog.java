@@ -27,7 +27,7 @@ public record SilentLog(Supplier<Leadership> present) implements ReplicatedLog {
     }
 
     @Override
-    public void confirmLeadership(long term, long spacingMs, Runnable confirmed) {}
+    public void confirmLeadership(long term, @Nullable TermAck witness, long spacingMs, Runnable confirmed) {}
 
     @Override
     public void findReadPoint(long term, @Nullable TermAck witness, LongConsumer found) {}

@@ -451,7 +451,7 @@ class ProposalBatcherTest {
         }
 
         @Override
-        public void confirmLeadership(long term, long spacingMs, Runnable confirmed) {}
+        public void confirmLeadership(long term, @Nullable TermAck witness, long spacingMs, Runnable confirmed) {}
 
         @Override
         public void findReadPoint(long term, @Nullable TermAck witness, LongConsumer found) {}
