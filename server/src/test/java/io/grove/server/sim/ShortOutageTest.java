@@ -157,9 +157,13 @@ class ShortOutageTest {
     @Test
     void followerThatFailsToRegainContactRejectsAReconnectingClientSoon() {
         Credential session = credential(connect(node(true), ClientKind.GROVE), LONG_TIMEOUT_MS);
+        SimNode former = node(true);
         ensemble.log.dropLeader();
         ensemble.time.advance(6_000);
-        new Nemesis(ensemble).inflict(Fault.UNDIALABLE, follower, 60_000);
+        // The fault elects a leader at random, and has no effect on the streams that are open to the former one.
+        do {
+            new Nemesis(ensemble).inflict(Fault.UNDIALABLE, follower, 60_000);
+        } while (ensemble.leads(former));
         ensemble.time.advance(1);
 
         SessionStream stream = connect(node(false), ClientKind.GROVE);
