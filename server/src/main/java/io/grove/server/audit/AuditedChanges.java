@@ -157,17 +157,18 @@ public final class AuditedChanges implements AppliedObserver {
         }
         long missed = proposed.appliedBetweenMax(previous, state);
         if (missed > 0) {
-            reportMissed(missed, "up to " + missed + " writes");
+            reportMissed(missed, "up to " + missed + " writes", "");
         } else if (expectsEarlierWrites) {
-            reportMissed(1, "the last writes before the restart");
+            // A skipped attach also hides to which member the later writes of its session belong.
+            reportMissed(1, "the last writes before the restart", "; these writes can also have later zxids");
         }
         forgetEndedSessions();
         advance();
     }
 
-    private void reportMissed(long count, String writes) {
+    private void reportMissed(long count, String writes, String suffix) {
         String detail = writes + " may have no record: a snapshot skipped the zxids " + (auditedZxid + 1) + " to "
-                + before.zxid();
+                + before.zxid() + suffix;
         log.add(new AuditRecord(
                 before.timeMs(),
                 before.zxid(),

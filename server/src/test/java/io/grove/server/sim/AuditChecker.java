@@ -3,13 +3,16 @@ package io.grove.server.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.command.Command;
+import io.grove.command.Result;
 import io.grove.machine.Applied;
 import io.grove.server.audit.AuditProgress;
 import io.grove.server.audit.AuditRecord;
 import io.grove.server.audit.AuditSink;
 import io.grove.server.audit.AuditedChanges;
 import io.grove.server.pipeline.MemberCore;
+import io.grove.tree.SessionId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -109,6 +112,7 @@ final class AuditChecker {
         Map<Long, List<AuditRecord>> byZxid = records().stream()
                 .filter(record -> !losses.contains(record))
                 .collect(Collectors.groupingBy(AuditRecord::zxid));
+        Map<SessionId, Long> attachZxids = new HashMap<>();
         for (long zxid = 1; zxid <= oracle.zxid(); zxid++) {
             Applied applied = oracle.at(zxid);
             List<AuditRecord> records = byZxid.getOrDefault(zxid, List.of());
@@ -123,7 +127,14 @@ final class AuditChecker {
             boolean isChange = applied.writeZxid() == zxid
                     && !applied.changes().isEmpty()
                     && !(applied.envelope().command() instanceof Command.PublishConfig);
-            if (isChange && losses.stream().noneMatch(loss -> covers(loss, applied.writeZxid()))) {
+            if (applied.result() instanceof Result.SessionAttached attached && applied.isFirstExecution()) {
+                attachZxids.put(attached.sessionId(), zxid);
+            }
+            long attachZxid = attachZxids.getOrDefault(applied.envelope().sessionId(), 0L);
+            boolean isReportedLost = losses.stream()
+                    .anyMatch(loss -> covers(loss, applied.writeZxid())
+                            || (loss.detail().contains("later zxids") && covers(loss, attachZxid)));
+            if (isChange && !isReportedLost) {
                 assertThat(records).as("RECORDED: %s", applied.envelope()).isNotEmpty();
             }
         }
