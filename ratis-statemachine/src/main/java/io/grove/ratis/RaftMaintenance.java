@@ -27,7 +27,7 @@ final class RaftMaintenance implements AutoCloseable {
     private static final long TASK_PERIOD_MS = 200;
 
     /** A leader with writes checks its progress more often, because all writes wait until it notices a stall. */
-    private static final long BUSY_LEADER_MS = 40;
+    private static final long BUSY_LEADER_MS = 20;
 
     /** While the log and the role do not change, the tasks run once a second. The failure checks never slow down. */
     private static final int IDLE_PERIODS = 5;
