@@ -165,11 +165,11 @@ final class RequestRules {
 
     /**
      * What a request counts for while it is in flight. A client can neither split a restore of its watches nor learn of
-     * its failure, so a restore never counts for more than can be admitted.
+     * its failure, so a restore never counts for more than can be admitted while it waits for a zxid.
      */
     long weight(Request request) {
         long bytes = RequestWeight.of(request);
-        return request instanceof Request.RearmWatches ? Math.min(bytes, bytesInFlightMax / 2) : bytes;
+        return request instanceof Request.RearmWatches ? Math.min(bytes, bytesInFlightMax / 4) : bytes;
     }
 
     /** Rejects reads that could never be admitted; they would wait or be retried forever. */

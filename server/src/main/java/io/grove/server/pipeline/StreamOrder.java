@@ -68,9 +68,17 @@ final class StreamOrder {
             return Reply.Rejection.overloaded(
                     Overload.REQUESTS, "the stream has too many requests in flight", RETRY_AFTER_MS);
         }
-        boolean isAhead = request instanceof Request.Read read
-                && read.options().minZxid() > state.current().zxid();
-        return share.admit(bytes, isAhead);
+        return share.admit(bytes, awaitedZxid(request) > state.current().zxid());
+    }
+
+    private static long awaitedZxid(Request request) {
+        if (request instanceof Request.Read read) {
+            return read.options().minZxid();
+        }
+        if (request instanceof Request.AddWatch add) {
+            return add.fromZxid().orElse(0);
+        }
+        return request instanceof Request.RearmWatches rearm ? rearm.seenZxid() : 0;
     }
 
     /** Responds immediately, ahead of any waiting requests. */

@@ -12,9 +12,12 @@ import io.grove.server.request.ReadOptions;
 import io.grove.server.request.Reply;
 import io.grove.server.request.Request;
 import io.grove.server.request.ServerResponse;
+import io.grove.server.watch.Watch;
+import io.grove.server.watch.WatchMode;
 import io.grove.tree.Caller;
 import io.grove.tree.Identity;
 import io.grove.tree.ZnodePath;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -64,6 +67,18 @@ class WaitingReadsTest {
         }
 
         assertThatABurstSucceeds(other);
+    }
+
+    @Test
+    void onlyOneHugeRestoreOfAFutureZxidIsAdmitted() {
+        Watch watch = new Watch(1, new ZnodePath("/" + "w".repeat(10_000)), WatchMode.ONE_SHOT_EXISTS);
+        Request restore = new Request.RearmWatches(Long.MAX_VALUE, Collections.nCopies(10_000, watch));
+        List<PacedClient> clients = Stream.generate(
+                        () -> new PacedClient(ensemble.nodes().getFirst().core(), ensemble.time, ClientKind.ZOOKEEPER))
+                .limit(3)
+                .toList();
+
+        assertThat(clients).map(client -> client.offer(restore)).containsExactly(true, false, false);
     }
 
     @Test
