@@ -81,7 +81,7 @@ public final class SessionLane {
             return false;
         }
 
-        /** Called when the read leaves the session's request queue. */
+        /** Called when the read leaves the session's request queue, in the queue's order. */
         default void removed() {}
     }
 
@@ -270,8 +270,14 @@ public final class SessionLane {
     public void skip(ReadStep step, MachineState current) {
         step.body = state -> {};
         step.onOvertaken = null;
-        step.backpressure.removed();
-        step.backpressure = Backpressure.NONE;
+        // It no longer pauses or delays anything, but still leaves the queue in its turn.
+        Backpressure counted = step.backpressure;
+        step.backpressure = new Backpressure() {
+            @Override
+            public void removed() {
+                counted.removed();
+            }
+        };
         ready(step, current);
     }
 
