@@ -490,7 +490,8 @@ public final class SimulatedLog {
 
         @Override
         public void confirmLeadership(long askedTerm, @Nullable TermAck witness, long spacingMs, Runnable confirmed) {
-            if (witness != null && witness.term() == term && askedTerm == term && leader == this) {
+            // A deposed leader that still believes in its term accepts a witness from before the later election too.
+            if (witness != null && witness.term() == askedTerm && known.term() == askedTerm && known.isReadyHere()) {
                 confirmed.run();
                 return;
             }
@@ -512,7 +513,7 @@ public final class SimulatedLog {
         public void findReadPoint(long askedTerm, @Nullable TermAck witness, LongConsumer found) {
             int visible = oracle.sabotage.readsAtItsCommitIndex() ? leaderCommitted : committed.size();
             int index = leader == this ? visible : appliedIndex;
-            confirmLeadership(askedTerm, witness, ROUND_MS, () -> whenApplied(index, found));
+            confirmLeadership(askedTerm, leader == this ? witness : null, ROUND_MS, () -> whenApplied(index, found));
         }
 
         private void whenApplied(int index, LongConsumer found) {
@@ -523,9 +524,10 @@ public final class SimulatedLog {
             }
         }
 
+        /** Elections here ask no voters, so every member counts as having voted in the latest one. */
         @Override
         public TermAck witness() {
-            return new TermAck(id, 0, known.term());
+            return new TermAck(id, 0, term);
         }
 
         @Override
