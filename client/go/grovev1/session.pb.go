@@ -2046,7 +2046,7 @@ func (*Response_Authenticate) isResponse_Result() {}
 func (*Response_Add) isResponse_Result() {}
 
 // Acknowledges the oldest pending heartbeat. A leader has renewed the session, and a majority has confirmed that leader
-// afterwards: the session does not expire before its timeout has passed since the client sent that heartbeat. Responses
+// since the client sent that heartbeat: the session does not expire before its timeout has passed since then. Responses
 // to requests give no such guarantee.
 type HeartbeatAck struct {
 	state protoimpl.MessageState `protogen:"open.v1"`

@@ -6,8 +6,8 @@ import java.util.Set;
 /** The response to an {@link ActivityReport}. */
 public sealed interface Confirmation {
     /**
-     * The leader has renewed the sessions of a report, and a majority has confirmed the leader afterwards. So none of
-     * the sessions expires before its timeout has passed since the report was made, whichever member leads by then.
+     * The leader has renewed the sessions of a report, and a majority has confirmed the leader since the report was
+     * made. So none of the sessions expires before its timeout has passed since then, whichever member leads by then.
      *
      * @param stamp the stamp of the report
      * @param rejected the exceptions: sessions that the leader does not know, or whose expiry it has proposed
