@@ -17,6 +17,7 @@ import io.grove.client.internal.transport.Loop;
 import io.grove.client.internal.transport.MemberRotation;
 import io.grove.client.internal.transport.StreamEnd;
 import io.grpc.Channel;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -205,6 +206,7 @@ final class UnaryCaller {
         private Loop.Timer next = () -> {};
         private Loop.Timer late = () -> {};
         private final AddressProblems problems = new AddressProblems();
+        private final Set<MemberAddress> failedMembers = new HashSet<>();
         private int tlsFailures;
         private int pauses;
         private GroveException lastProblem = new GroveException(Reason.REQUEST_TIMEOUT, "no member has answered yet");
@@ -275,7 +277,11 @@ final class UnaryCaller {
                 return;
             }
             lastProblem = end.at(member).error();
-            problems.put(member, String.valueOf(lastProblem.getMessage()));
+            // An attempt that the call's deadline has cut short says less than an earlier one.
+            boolean isCutShort = lastProblem.reason() == Reason.REQUEST_TIMEOUT && loop.nowNanos() - deadlineNanos >= 0;
+            if (failedMembers.add(member) || !isCutShort) {
+                problems.put(member, String.valueOf(lastProblem.getMessage()));
+            }
             tlsFailures = lastProblem.reason() == Reason.TLS_FAILED ? tlsFailures + 1 : 0;
             if (tlsFailures >= rotation.round()) {
                 // No member offers a secure connection, so waiting would not help.
