@@ -49,10 +49,11 @@ class SlowFollowerTest {
 
             group.awaitEqual(1 + ENTRIES);
             // The second sync stores the entries that arrived during the first.
-            assertThat(syncs.get(1).marks())
-                    .containsExactly("grove.synced_" + syncs.get(1).syncedBefore());
-            assertThat(syncs.get(2).syncedBefore() - syncs.get(1).syncedBefore())
-                    .isGreaterThan(LongSyncMark.SHORT_SYNC_ENTRIES_MAX);
+            // A third sync follows only if an entry was still on its way.
+            Sync second = syncs.get(1);
+            long syncedAfter = syncs.size() > 2 ? syncs.get(2).syncedBefore() : log.getFlushIndex();
+            assertThat(second.marks()).containsExactly("grove.synced_" + second.syncedBefore());
+            assertThat(syncedAfter - second.syncedBefore()).isGreaterThan(LongSyncMark.SHORT_SYNC_ENTRIES_MAX);
         }
     }
 
