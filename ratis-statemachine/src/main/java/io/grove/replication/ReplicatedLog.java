@@ -32,8 +32,8 @@ public interface ReplicatedLog extends AutoCloseable {
 
     /**
      * Runs a task when a majority has confirmed that this member leads in a term: no later leader was elected before
-     * this call, or before the {@code witness} was created. Writes nothing to the log. The task never runs if this
-     * member has lost that leadership.
+     * this call, or before the {@code witness} was created. Writes nothing to the log. The task never runs once this
+     * member has learned that it lost that leadership.
      *
      * @param witness the requesting member's acknowledgement of the term, so that this member need not ask it
      * @param spacingMs the followers get heartbeats for this purpose, but no more often than this

@@ -57,7 +57,7 @@ public final class Majority {
 
     /**
      * Runs a task when a majority has confirmed this member as the leader of a term, after this call or through the
-     * {@code witness}; never if it has lost that leadership.
+     * {@code witness}; never once this member has learned that it lost that leadership.
      *
      * @param spacingMs a follower gets a heartbeat for this purpose when its last request is this old
      * @param confirmed must be short, and must not block
