@@ -92,7 +92,10 @@ class GrpcClientTest {
                 ClientConfig.of(members.addresses()).withCredentials(List.of(Credential.digest("ann", "wrong")));
 
         try (GroveClient rejected = Grove.connect(config)) {
-            assertThatThrownBy(() -> rejected.blocking().get("/a")).isInstanceOf(GroveException.class);
+            // The request follows the change of state as closely as possible.
+            while (rejected.state() != SessionState.CLOSED && !Thread.interrupted()) {
+                Thread.onSpinWait();
+            }
             assertThatThrownBy(() -> rejected.blocking().get("/a"))
                     .isInstanceOfSatisfying(
                             GroveException.class,

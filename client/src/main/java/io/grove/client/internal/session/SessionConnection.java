@@ -269,8 +269,7 @@ final class SessionConnection implements StreamAttempt.Owner {
     }
 
     private void endEverything(SessionState last, SessionEvent event) {
-        status.explain(String.valueOf(end.getMessage()));
-        status.become(last);
+        status.end(last, end);
         lease.ended();
         outages.stop();
         streams.drop();

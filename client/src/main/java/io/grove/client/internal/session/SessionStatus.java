@@ -1,5 +1,6 @@
 package io.grove.client.internal.session;
 
+import io.grove.client.GroveException;
 import io.grove.client.SessionEvent;
 import io.grove.client.SessionInfo;
 import io.grove.client.SessionListener;
@@ -19,6 +20,7 @@ final class SessionStatus {
     private volatile long lastZxidSeen;
     private volatile String ensembleId = "";
     private volatile String problem = "no member was tried yet";
+    private volatile @Nullable GroveException ending;
 
     SessionState state() {
         return state;
@@ -46,6 +48,18 @@ final class SessionStatus {
         problem = why;
     }
 
+    /** Enters the last state. The reason is recorded first, so that a thread that sees the state sees it too. */
+    void end(SessionState last, GroveException why) {
+        ending = why;
+        problem = String.valueOf(why.getMessage());
+        state = last;
+    }
+
+    /** Why the session has ended; null until then. */
+    @Nullable GroveException ending() {
+        return ending;
+    }
+
     boolean isOver() {
         SessionState now = state;
         return now == SessionState.CLOSED || now == SessionState.EXPIRED;
@@ -57,10 +71,6 @@ final class SessionStatus {
 
     void removeListener(SessionListener listener) {
         listeners.remove(listener);
-    }
-
-    void become(SessionState next) {
-        state = next;
     }
 
     /** Marks the session as connected; returns the callbacks that notify the application. */

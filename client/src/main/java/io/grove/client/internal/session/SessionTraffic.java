@@ -216,7 +216,6 @@ final class SessionTraffic {
             admission.leave(request);
             calls.add(request.end(end));
         }
-        submissions.ended(end);
         calls.addAll(submissions.fail());
         calls.addAll(watches.end(end));
         return calls;

@@ -28,8 +28,6 @@ final class SubmissionQueue {
     private final SessionStatus status;
     private final CallbackQueue callbackQueue;
     private final Runnable take;
-    private volatile String overMessage = "the session has ended";
-    private volatile Facts overFacts = Facts.NONE;
     private final Queue<PendingRequest<?>> queue = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean isTakeDue = new AtomicBoolean();
 
@@ -90,18 +88,9 @@ final class SubmissionQueue {
         return queue.poll();
     }
 
-    /** Records why the session ended, for the errors of later requests. */
-    void ended(GroveException why) {
-        if (why.reason() != Reason.CLOSED && why.reason() != Reason.SESSION_EXPIRED) {
-            overMessage = "the session has ended: " + why.getMessage();
-            overFacts = Facts.of(Map.of("ended_by", why.reason().name()));
-        }
-    }
-
     /** Removes the requests submitted after the session ended; returns the callbacks that fail them. */
     List<Runnable> fail() {
-        Reason reason = status.state() == SessionState.EXPIRED ? Reason.SESSION_EXPIRED : Reason.CLOSED;
-        GroveException over = new GroveException(reason, overMessage, overFacts);
+        GroveException over = errorAfterEnd();
         List<Runnable> failures = new ArrayList<>();
         for (PendingRequest<?> request = next(); request != null; request = next()) {
             watches.forget(request);
@@ -109,5 +98,15 @@ final class SubmissionQueue {
             failures.add(request.end(over));
         }
         return failures;
+    }
+
+    private GroveException errorAfterEnd() {
+        Reason reason = status.state() == SessionState.EXPIRED ? Reason.SESSION_EXPIRED : Reason.CLOSED;
+        GroveException why = status.ending();
+        if (why == null || why.reason() == Reason.CLOSED || why.reason() == Reason.SESSION_EXPIRED) {
+            return new GroveException(reason, "the session has ended");
+        }
+        Facts facts = Facts.of(Map.of("ended_by", why.reason().name()));
+        return new GroveException(reason, "the session has ended: " + why.getMessage(), facts);
     }
 }
