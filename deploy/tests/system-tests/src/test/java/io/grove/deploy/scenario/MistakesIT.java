@@ -14,6 +14,7 @@ import io.grove.client.Credential;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
 import io.grove.client.GroveReader;
+import io.grove.client.ReadOptions;
 import io.grove.client.recipe.DistributedLock;
 import io.grove.client.recipe.LeaderElection;
 import io.grove.deploy.system.Distribution;
@@ -154,7 +155,7 @@ class MistakesIT {
         String path = Json.string(row, "path");
         try (GroveClient client = Grove.connect(config(row))) {
             return switch (Json.string(row, "call")) {
-                case "exists" -> !client.blocking().exists(path);
+                case "exists" -> isMissing(client, path);
                 case "create" -> client.create(path, null).join().path().equals(path);
                 case "leader" ->
                     new LeaderElection(client, path, new byte[0])
@@ -170,10 +171,15 @@ class MistakesIT {
         }
     }
 
-    private static boolean withoutSession(Struct row) throws InterruptedException {
+    private static boolean withoutSession(Struct row) {
         try (GroveReader reader = Grove.reader(config(row))) {
-            return !reader.blocking().exists(Json.string(row, "path"));
+            return isMissing(reader, Json.string(row, "path"));
         }
+    }
+
+    /** A blocking call would not wait for the error if the many cases that end together delay it by half a second. */
+    private static boolean isMissing(GroveReader reader, String path) {
+        return !reader.exists(path, ReadOptions.session()).join().exists();
     }
 
     private static ClientConfig config(Struct row) {
