@@ -53,6 +53,7 @@ final class CommandCodec {
             case Command.ChangeAccess change -> entry.setChangeAccess(PolicyCodec.encode(change));
             case Command.Move move -> entry.setMove(MoveCodec.encode(move));
             case Command.MoveTenant move -> entry.setMoveTenant(MoveCodec.encode(move));
+            case Command.Rejected rejected -> entry.setRejected(RejectedCodec.encode(rejected));
             case Barrier _ -> entry.setBarrier(BarrierEntry.getDefaultInstance());
         };
     }
@@ -78,6 +79,7 @@ final class CommandCodec {
             case CHANGE_ACCESS -> PolicyCodec.decode(entry.getChangeAccess());
             case MOVE_TENANT -> MoveCodec.decode(entry.getMoveTenant());
             case MOVE -> MoveCodec.decode(entry.getMove());
+            case REJECTED -> RejectedCodec.decode(entry.getRejected());
             case BARRIER -> {
                 Strict.rejectUnknownFields(entry.getBarrier());
                 yield new Barrier();

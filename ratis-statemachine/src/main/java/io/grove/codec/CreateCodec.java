@@ -10,6 +10,7 @@ import io.grove.log.v1.IfExistsEntry;
 import io.grove.tree.CreateMode;
 import io.grove.tree.FirstNumbers;
 import io.grove.tree.SessionId;
+import java.util.OptionalLong;
 
 /** Converts create commands to log messages and back. */
 final class CreateCodec {
@@ -32,6 +33,7 @@ final class CreateCodec {
         if (AccessCodec.hasMessage(create.acl())) {
             entry.setAcl(AccessCodec.encode(create.acl()));
         }
+        create.seenZxid().ifPresent(entry::setSeenZxid);
         return entry.build();
     }
 
@@ -46,7 +48,8 @@ final class CreateCodec {
                 AccessCodec.acl(entry.hasAcl(), entry.getAcl()),
                 ifExists(entry),
                 parents(entry),
-                first(entry));
+                first(entry),
+                entry.hasSeenZxid() ? OptionalLong.of(entry.getSeenZxid()) : OptionalLong.empty());
     }
 
     private static FirstNumbers first(CreateEntry entry) throws FormatException {

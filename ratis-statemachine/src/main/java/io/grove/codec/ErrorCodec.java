@@ -1,10 +1,15 @@
 package io.grove.codec;
 
+import com.google.protobuf.Message;
 import io.grove.command.ErrorCode;
+import io.grove.command.Explanation;
 import io.grove.log.v1.ErrorCodeRecord;
-import io.grove.log.v1.FailureRecord;
+import io.grove.log.v1.ExplanationRecord;
+import io.grove.log.v1.FactRecord;
+import java.util.ArrayList;
+import java.util.List;
 
-/** Converts error codes to snapshot messages and back. */
+/** Converts error codes and explanations to messages and back. */
 final class ErrorCodec {
     private ErrorCodec() {}
 
@@ -26,11 +31,13 @@ final class ErrorCodec {
             case INVALID_ACL -> ErrorCodeRecord.ERROR_CODE_RECORD_INVALID_ACL;
             case QUOTA_EXCEEDED -> ErrorCodeRecord.ERROR_CODE_RECORD_QUOTA_EXCEEDED;
             case TOO_LARGE -> ErrorCodeRecord.ERROR_CODE_RECORD_TOO_LARGE;
+            case OVERLOADED -> ErrorCodeRecord.ERROR_CODE_RECORD_OVERLOADED;
+            case UNIMPLEMENTED -> ErrorCodeRecord.ERROR_CODE_RECORD_UNIMPLEMENTED;
         };
     }
 
-    static ErrorCode decode(FailureRecord message) throws FormatException {
-        return switch (message.getCode()) {
+    static ErrorCode decode(Message holder, ErrorCodeRecord code) throws FormatException {
+        return switch (code) {
             case ERROR_CODE_RECORD_BAD_ARGUMENTS -> ErrorCode.BAD_ARGUMENTS;
             case ERROR_CODE_RECORD_NO_NODE -> ErrorCode.NO_NODE;
             case ERROR_CODE_RECORD_NODE_EXISTS -> ErrorCode.NODE_EXISTS;
@@ -47,7 +54,29 @@ final class ErrorCodec {
             case ERROR_CODE_RECORD_INVALID_ACL -> ErrorCode.INVALID_ACL;
             case ERROR_CODE_RECORD_QUOTA_EXCEEDED -> ErrorCode.QUOTA_EXCEEDED;
             case ERROR_CODE_RECORD_TOO_LARGE -> ErrorCode.TOO_LARGE;
-            case ERROR_CODE_RECORD_UNSPECIFIED, UNRECOGNIZED -> throw Strict.missing(message, "code");
+            case ERROR_CODE_RECORD_OVERLOADED -> ErrorCode.OVERLOADED;
+            case ERROR_CODE_RECORD_UNIMPLEMENTED -> ErrorCode.UNIMPLEMENTED;
+            case ERROR_CODE_RECORD_UNSPECIFIED, UNRECOGNIZED -> throw Strict.missing(holder, "code");
         };
+    }
+
+    static ExplanationRecord encode(Explanation explanation) {
+        ExplanationRecord.Builder message = ExplanationRecord.newBuilder().setText(explanation.text());
+        for (Explanation.Fact fact : explanation.facts()) {
+            message.addFacts(FactRecord.newBuilder().setName(fact.name()).setValue(fact.value()));
+        }
+        return message.build();
+    }
+
+    static Explanation decode(ExplanationRecord message) throws FormatException {
+        Strict.rejectUnknownFields(message);
+        List<Explanation.Fact> facts = new ArrayList<>();
+        for (FactRecord fact : message.getFactsList()) {
+            Strict.rejectUnknownFields(fact);
+            facts.add(new Explanation.Fact(fact.getName(), fact.getValue()));
+        }
+        return facts.isEmpty() && message.getText().isEmpty()
+                ? Explanation.NONE
+                : new Explanation(message.getText(), facts);
     }
 }

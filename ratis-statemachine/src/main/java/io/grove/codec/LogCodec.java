@@ -6,15 +6,19 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.WireFormat;
 import io.grove.command.Batch;
+import io.grove.command.Command;
 import io.grove.command.Command.SetData;
 import io.grove.command.CommandEnvelope;
+import io.grove.command.WriteOrigin;
 import io.grove.log.v1.BatchEntry;
 import io.grove.log.v1.EnvelopeEntry;
+import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +53,16 @@ public final class LogCodec {
                 write(out, envelopes.get(i), messages[i]);
             }
         });
+    }
+
+    /**
+     * The checksum of a command, which is the same in all releases. It only has to detect mistakes: a client that
+     * forges a collision deceives only itself.
+     */
+    public static int checksum(Command command) {
+        CRC32C crc = new CRC32C();
+        crc.update(encode(new Batch(0, List.of(CommandEnvelope.ofEnsemble(Caller.ANONYMOUS, command)))));
+        return (int) crc.getValue();
     }
 
     private static BatchEntry head(long timeMs) {
@@ -190,7 +204,10 @@ public final class LogCodec {
                 .setAttachEpoch(envelope.attachEpoch())
                 .setWriteNumber(envelope.writeNumber())
                 .setAcknowledged(envelope.acknowledged())
-                .addAllCaller(AccessCodec.encode(envelope.caller()));
+                .addAllCaller(AccessCodec.encode(envelope.caller()))
+                .setRoute(OriginCodec.encode(envelope.origin().route()))
+                .setMember(envelope.origin().member())
+                .setChecksum(envelope.origin().checksum());
         CommandCodec.encode(envelope.command(), entry);
         return entry.build();
     }
@@ -198,12 +215,17 @@ public final class LogCodec {
     private static CommandEnvelope envelope(EnvelopeEntry entry) throws FormatException {
         Strict.rejectUnknownFields(entry);
         SessionId session = SessionId.of(entry.getSessionId());
+        WriteOrigin origin = OriginCodec.decode(entry.getRouteValue(), entry.getMember(), entry.getChecksum());
+        if (origin == null) {
+            throw Strict.missing(entry, "route");
+        }
         return new CommandEnvelope(
                 session,
                 entry.getAttachEpoch(),
                 entry.getWriteNumber(),
                 entry.getAcknowledged(),
                 AccessCodec.caller(entry.getCallerList()),
-                CommandCodec.decode(entry));
+                CommandCodec.decode(entry),
+                origin);
     }
 }

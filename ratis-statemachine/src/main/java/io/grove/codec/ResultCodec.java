@@ -152,7 +152,7 @@ final class ResultCodec {
     private static Result failure(FailureRecord message) throws FormatException {
         Strict.rejectUnknownFields(message);
         return new Result.Failure(
-                ErrorCodec.decode(message),
+                ErrorCodec.decode(message, message.getCode()),
                 message.getPath(),
                 message.hasFailedOperation() ? message.getFailedOperation() : -1);
     }

@@ -106,6 +106,7 @@ final class SessionCodec {
             case EXPIRED -> CloseReasonEntry.CLOSE_REASON_ENTRY_EXPIRED;
             case KILLED -> CloseReasonEntry.CLOSE_REASON_ENTRY_KILLED;
             case REVOKED -> CloseReasonEntry.CLOSE_REASON_ENTRY_REVOKED;
+            case EVICTED -> CloseReasonEntry.CLOSE_REASON_ENTRY_EVICTED;
         };
         return CloseSessionEntry.newBuilder()
                 .setSessionId(close.sessionId().value())
@@ -121,6 +122,7 @@ final class SessionCodec {
             case CLOSE_REASON_ENTRY_EXPIRED -> CloseReason.EXPIRED;
             case CLOSE_REASON_ENTRY_KILLED -> CloseReason.KILLED;
             case CLOSE_REASON_ENTRY_REVOKED -> CloseReason.REVOKED;
+            case CLOSE_REASON_ENTRY_EVICTED -> CloseReason.EVICTED;
             case CLOSE_REASON_ENTRY_UNSPECIFIED, UNRECOGNIZED -> throw Strict.missing(entry, "reason");
         };
         return new CloseSession(SessionId.of(entry.getSessionId()), reason, entry.getExpectedEpoch());

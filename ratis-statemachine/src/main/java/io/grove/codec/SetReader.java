@@ -4,6 +4,7 @@ import com.google.protobuf.WireFormat;
 import io.grove.command.Command.SetData;
 import io.grove.command.CommandEnvelope;
 import io.grove.command.Expected;
+import io.grove.command.WriteOrigin;
 import io.grove.log.v1.EnvelopeEntry;
 import io.grove.log.v1.IdentityEntry;
 import io.grove.log.v1.OperationEntry;
@@ -50,8 +51,12 @@ final class SetReader {
         if (set == null || !readCaller()) {
             return null;
         }
+        WriteOrigin origin = origin();
+        if (origin == null) {
+            return null;
+        }
         CommandEnvelope envelope =
-                new CommandEnvelope(SessionId.of(session), epoch, writeNumber, acknowledged, caller, set);
+                new CommandEnvelope(SessionId.of(session), epoch, writeNumber, acknowledged, caller, set, origin);
         // Re-encoding must give the same size, which rules out overlong varints and explicitly written default values.
         return SetWriter.size(envelope, set) == length ? envelope : null;
     }
@@ -79,20 +84,35 @@ final class SetReader {
         }
     }
 
-    /** Reads the caller, which is the rest of the envelope. */
+    /** Reads the origin, which is the rest of the envelope. */
+    private @Nullable WriteOrigin origin() {
+        long route = number(EnvelopeEntry.ROUTE_FIELD_NUMBER);
+        String member = text(EnvelopeEntry.MEMBER_FIELD_NUMBER);
+        long checksum = number(EnvelopeEntry.CHECKSUM_FIELD_NUMBER);
+        boolean fits = !isOther && at == end && (route | checksum) >>> Integer.SIZE == 0;
+        return fits ? OriginCodec.decode((int) route, member, (int) checksum) : null;
+    }
+
     private boolean readCaller() {
-        if (Arrays.equals(bytes, at, end, callerBytes, 0, callerBytes.length)) {
+        int from = at;
+        for (int next = endOf(EnvelopeEntry.CALLER_FIELD_NUMBER);
+                next >= 0;
+                next = endOf(EnvelopeEntry.CALLER_FIELD_NUMBER)) {
+            at = next;
+        }
+        int callerEnd = at;
+        if (Arrays.equals(bytes, from, callerEnd, callerBytes, 0, callerBytes.length)) {
             return true;
         }
-        int from = at;
+        at = from;
         List<Identity> identities = new ArrayList<>();
-        while (at < end && !isOther) {
+        while (at < callerEnd && !isOther) {
             int identityEnd = endOf(EnvelopeEntry.CALLER_FIELD_NUMBER);
             identities.add(new Identity(text(IdentityEntry.SCHEME_FIELD_NUMBER), text(IdentityEntry.ID_FIELD_NUMBER)));
             isOther |= at != identityEnd;
         }
         if (!isOther) {
-            callerBytes = Arrays.copyOfRange(bytes, from, end);
+            callerBytes = Arrays.copyOfRange(bytes, from, callerEnd);
             caller = AccessCodec.callerOf(identities);
         }
         return !isOther;

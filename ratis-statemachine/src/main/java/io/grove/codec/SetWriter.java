@@ -10,6 +10,7 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.WireFormat;
 import io.grove.command.Command.SetData;
 import io.grove.command.CommandEnvelope;
+import io.grove.command.WriteOrigin;
 import io.grove.log.v1.EnvelopeEntry;
 import io.grove.log.v1.IdentityEntry;
 import io.grove.log.v1.OperationEntry;
@@ -39,7 +40,13 @@ final class SetWriter {
         for (int i = 0; i < identities.size(); i++) {
             size += nested(EnvelopeEntry.CALLER_FIELD_NUMBER, size(identities.get(i)));
         }
-        return size;
+        WriteOrigin origin = envelope.origin();
+        return size
+                + sizeOf(
+                        EnvelopeEntry.ROUTE_FIELD_NUMBER,
+                        OriginCodec.encode(origin.route()).getNumber())
+                + sizeOf(EnvelopeEntry.MEMBER_FIELD_NUMBER, origin.member())
+                + sizeOf(EnvelopeEntry.CHECKSUM_FIELD_NUMBER, Integer.toUnsignedLong(origin.checksum()));
     }
 
     private static int size(SetData set) {
@@ -103,6 +110,13 @@ final class SetWriter {
             write(out, IdentityEntry.SCHEME_FIELD_NUMBER, identity.scheme());
             write(out, IdentityEntry.ID_FIELD_NUMBER, identity.id());
         }
+        WriteOrigin origin = envelope.origin();
+        write(
+                out,
+                EnvelopeEntry.ROUTE_FIELD_NUMBER,
+                OriginCodec.encode(origin.route()).getNumber());
+        write(out, EnvelopeEntry.MEMBER_FIELD_NUMBER, origin.member());
+        write(out, EnvelopeEntry.CHECKSUM_FIELD_NUMBER, Integer.toUnsignedLong(origin.checksum()));
     }
 
     private static void write(CodedOutputStream out, int field, long number) throws IOException {

@@ -2,16 +2,25 @@ package io.grove.codec;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.grove.command.Command.OpenSession;
+import io.grove.command.Explanation;
 import io.grove.command.FeatureLevel;
 import io.grove.command.MoveProgress;
 import io.grove.log.v1.CachedResultRecord;
+import io.grove.log.v1.ContenderChangesRecord;
 import io.grove.log.v1.FooterRecord;
 import io.grove.log.v1.HeaderRecord;
+import io.grove.log.v1.ListedQueueRecord;
 import io.grove.log.v1.PathQuotaRecord;
 import io.grove.log.v1.SessionRecord;
 import io.grove.log.v1.SnapshotItemRecord;
 import io.grove.log.v1.ZnodeRecord;
+import io.grove.session.ContenderChanges;
+import io.grove.session.RecordedWrite;
 import io.grove.tree.SessionId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 
 /**
  * Converts items of snapshots to bytes and back. Stateless. Decoding throws only {@link FormatException}, whatever the
@@ -26,16 +35,13 @@ public final class SnapshotCodec {
         switch (item) {
             case SnapshotItem.OfZnode znode -> message.setZnode(encode(znode));
             case SnapshotItem.OfSession session -> message.setSession(encode(session));
-            case SnapshotItem.OfWrite write ->
-                message.setCachedResult(CachedResultRecord.newBuilder()
-                        .setWriteNumber(write.writeNumber())
-                        .setZxid(write.zxid())
-                        .setResult(ResultCodec.encode(write.result())));
+            case SnapshotItem.OfWrite write -> message.setCachedResult(encode(write));
             case SnapshotItem.Header header -> {
                 message.setHeader(HeaderRecord.newBuilder()
                         .setZxid(header.zxid())
                         .setTimeMs(header.timeMs())
                         .setDigest(header.digest())
+                        .setEnsemble(header.ensemble().map(UUID::toString).orElse(""))
                         .setFeatureLevel(header.featureLevel() == FeatureLevel.FIRST ? 0 : header.featureLevel()));
                 if (!header.move().equals(MoveProgress.NONE)) {
                     message.getHeaderBuilder().setMove(MoveCodec.encode(header.move()));
@@ -119,7 +125,7 @@ public final class SnapshotCodec {
     }
 
     private static SessionRecord encode(SnapshotItem.OfSession session) {
-        return SessionRecord.newBuilder()
+        SessionRecord.Builder message = SessionRecord.newBuilder()
                 .setSessionId(session.id().value())
                 .setTimeoutMs(session.terms().timeoutMs())
                 .setAttachEpoch(session.attachEpoch())
@@ -131,8 +137,31 @@ public final class SnapshotCodec {
                 .addAllLabels(SessionCodec.labels(session.terms().labels()))
                 .setEphemeralsMax(session.terms().ephemeralsMax())
                 .setTenant(session.tenant())
-                .setRevoked(session.isRevoked())
-                .build();
+                .setRevoked(session.isRevoked());
+        if (session.contenders().isReplicated()) {
+            message.setContenders(encode(session.contenders()));
+        }
+        return message.build();
+    }
+
+    private static ContenderChangesRecord encode(ContenderChanges contenders) {
+        ContenderChangesRecord.Builder message =
+                ContenderChangesRecord.newBuilder().setOthersZxid(contenders.othersZxid());
+        for (ContenderChanges.Listed queue : contenders.queues()) {
+            message.addQueues(
+                    ListedQueueRecord.newBuilder().setPathHash(queue.pathHash()).setZxid(queue.zxid()));
+        }
+        return message.build();
+    }
+
+    private static ContenderChanges contenders(ContenderChangesRecord message) throws FormatException {
+        Strict.rejectUnknownFields(message);
+        List<ContenderChanges.Listed> queues = new ArrayList<>();
+        for (ListedQueueRecord queue : message.getQueuesList()) {
+            Strict.rejectUnknownFields(queue);
+            queues.add(new ContenderChanges.Listed(queue.getPathHash(), queue.getZxid()));
+        }
+        return new ContenderChanges(message.getOthersZxid(), queues, true);
     }
 
     private static SnapshotItem session(SessionRecord message) throws FormatException {
@@ -151,13 +180,31 @@ public final class SnapshotCodec {
                 Strict.notNegative(message, "linger_ms", message.getLingerMs()),
                 message.getLastWriteNumber(),
                 message.getTenant(),
-                message.getRevoked());
+                message.getRevoked(),
+                message.hasContenders() ? contenders(message.getContenders()) : ContenderChanges.NONE);
+    }
+
+    private static CachedResultRecord encode(SnapshotItem.OfWrite item) {
+        RecordedWrite write = item.write();
+        CachedResultRecord.Builder message = CachedResultRecord.newBuilder()
+                .setWriteNumber(item.writeNumber())
+                .setZxid(write.zxid())
+                .setResult(ResultCodec.encode(write.result()))
+                .setChecksum(write.checksum());
+        if (!write.explanation().equals(Explanation.NONE)) {
+            message.setExplanation(ErrorCodec.encode(write.explanation()));
+        }
+        return message.build();
     }
 
     private static SnapshotItem write(CachedResultRecord message) throws FormatException {
         Strict.rejectUnknownFields(message);
-        return new SnapshotItem.OfWrite(
-                message.getWriteNumber(), message.getZxid(), ResultCodec.decode(message.getResult()));
+        RecordedWrite write = new RecordedWrite(
+                message.getZxid(),
+                ResultCodec.decode(message.getResult()),
+                ErrorCodec.decode(message.getExplanation()),
+                message.getChecksum());
+        return new SnapshotItem.OfWrite(message.getWriteNumber(), write);
     }
 
     private static SnapshotItem header(HeaderRecord message) throws FormatException {
@@ -171,7 +218,17 @@ public final class SnapshotCodec {
                 message.getTimeMs(),
                 message.getDigest(),
                 Math.max(level, FeatureLevel.FIRST),
-                message.hasMove() ? MoveCodec.decode(message.getMove()) : MoveProgress.NONE);
+                message.hasMove() ? MoveCodec.decode(message.getMove()) : MoveProgress.NONE,
+                ensemble(message));
+    }
+
+    private static Optional<UUID> ensemble(HeaderRecord message) throws FormatException {
+        String id = message.getEnsemble();
+        try {
+            return id.isEmpty() ? Optional.empty() : Optional.of(UUID.fromString(id));
+        } catch (IllegalArgumentException e) {
+            throw new FormatException("ensemble in HeaderRecord is no UUID", e);
+        }
     }
 
     private static SnapshotItem footer(FooterRecord message) throws FormatException {

@@ -3,12 +3,15 @@ package io.grove.codec;
 import io.grove.access.AccessTable;
 import io.grove.command.Command;
 import io.grove.command.MoveProgress;
-import io.grove.command.Result;
+import io.grove.session.ContenderChanges;
+import io.grove.session.RecordedWrite;
 import io.grove.tree.Acl;
 import io.grove.tree.Quota;
 import io.grove.tree.SessionId;
 import io.grove.tree.Stat;
 import io.grove.tree.ZnodePath;
+import java.util.Optional;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** One item of a snapshot; {@code snapshot.proto} defines their order. */
@@ -22,8 +25,10 @@ public sealed interface SnapshotItem {
      * @param digest digest of the state
      * @param featureLevel feature level of the ensemble
      * @param move the progress of a move from ZooKeeper
+     * @param ensemble in a backup, the id of the ensemble
      */
-    record Header(long zxid, long timeMs, long digest, int featureLevel, MoveProgress move) implements SnapshotItem {}
+    record Header(long zxid, long timeMs, long digest, int featureLevel, MoveProgress move, Optional<UUID> ensemble)
+            implements SnapshotItem {}
 
     /** The access policy, if it was ever changed. */
     record OfAccess(AccessTable table) implements SnapshotItem {}
@@ -46,6 +51,7 @@ public sealed interface SnapshotItem {
      * @param lastWriteNumber number of its last applied write
      * @param tenant the name of its tenant, empty if it has none
      * @param isRevoked whether an administrator has revoked it
+     * @param contenders when its contenders have changed; stored only if it is replicated
      */
     record OfSession(
             SessionId id,
@@ -54,17 +60,17 @@ public sealed interface SnapshotItem {
             long lingerMs,
             long lastWriteNumber,
             String tenant,
-            boolean isRevoked)
+            boolean isRevoked,
+            ContenderChanges contenders)
             implements SnapshotItem {}
 
     /**
      * A recorded result of the last session before this item.
      *
      * @param writeNumber number of the write
-     * @param zxid zxid of the write
-     * @param result its result
+     * @param write its outcome
      */
-    record OfWrite(long writeNumber, long zxid, Result result) implements SnapshotItem {}
+    record OfWrite(long writeNumber, RecordedWrite write) implements SnapshotItem {}
 
     /**
      * A znode.

@@ -1,6 +1,8 @@
 package io.grove.command;
 
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * The commands that share one Raft log entry. The leader's clock and the number of concurrent writes decide where a
@@ -13,5 +15,12 @@ public record Batch(long timeMs, List<CommandEnvelope> envelopes) {
     /** Copies the list. */
     public Batch {
         envelopes = List.copyOf(envelopes);
+    }
+
+    /** This batch with a function applied to each envelope, in order. */
+    public Batch map(UnaryOperator<CommandEnvelope> function) {
+        CommandEnvelope[] mapped = new CommandEnvelope[envelopes.size()];
+        Arrays.setAll(mapped, i -> function.apply(envelopes.get(i)));
+        return new Batch(timeMs, List.of(mapped));
     }
 }

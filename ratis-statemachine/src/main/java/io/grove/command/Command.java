@@ -10,6 +10,7 @@ import io.grove.tree.SessionId;
 import io.grove.tree.ZnodePath;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -22,10 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface Command {
 
-    /**
-     * The simple name of the record. It is stored in the log when a rejected write is replaced by another command, such
-     * as {@link StateFull}, so records must not be renamed.
-     */
+    /** The simple name of the record. A {@link Rejected} stores it in the log, so records must not be renamed. */
     default String recordName() {
         return getClass().getSimpleName();
     }
@@ -75,6 +73,8 @@ public sealed interface Command {
      * @param ifExists what to do when the znode exists
      * @param parents what to do when its parent does not exist
      * @param first the znode's initial version and sequence number, if it is new
+     * @param seenZxid if given, the command does nothing if the owner has gained or lost a contender in the parent's
+     *     lock queue after this zxid. So a repeated, concurrent or late {@code Lock} call adds no second contender
      */
     record Create(
             String path,
@@ -85,7 +85,8 @@ public sealed interface Command {
             Acl acl,
             IfExists ifExists,
             CreateParents parents,
-            FirstNumbers first)
+            FirstNumbers first,
+            OptionalLong seenZxid)
             implements Operation {
         @Override
         public String target() {
@@ -95,6 +96,20 @@ public sealed interface Command {
         @Override
         public long encodedBytesMax() {
             return EncodedBytes.ofText(path) + EncodedBytes.ofData(data) + EncodedBytes.of(acl);
+        }
+
+        /** Without a condition. */
+        public Create(
+                String path,
+                byte @Nullable [] data,
+                CreateMode mode,
+                SessionId owner,
+                long ttlMs,
+                Acl acl,
+                IfExists ifExists,
+                CreateParents parents,
+                FirstNumbers first) {
+            this(path, data, mode, owner, ttlMs, acl, ifExists, parents, first, OptionalLong.empty());
         }
 
         /** With version and sequence number 0. */
@@ -117,12 +132,22 @@ public sealed interface Command {
 
         /** The same command with another TTL. */
         public Create withTtlMs(long otherMs) {
-            return new Create(path, data, mode, owner, otherMs, acl, ifExists, parents, first);
+            return new Create(path, data, mode, owner, otherMs, acl, ifExists, parents, first, seenZxid);
         }
 
         /** The same command with another rule for an existing znode. */
         public Create withIfExists(IfExists other) {
-            return new Create(path, data, mode, owner, ttlMs, acl, other, parents, first);
+            return new Create(path, data, mode, owner, ttlMs, acl, other, parents, first, seenZxid);
+        }
+
+        /** The same command with another owner. */
+        public Create withOwner(SessionId other) {
+            return new Create(path, data, mode, other, ttlMs, acl, ifExists, parents, first, seenZxid);
+        }
+
+        /** The same command with another condition. */
+        public Create withSeenZxid(OptionalLong other) {
+            return new Create(path, data, mode, owner, ttlMs, acl, ifExists, parents, first, other);
         }
     }
 
@@ -345,15 +370,7 @@ public sealed interface Command {
     record CloseSession(SessionId sessionId, CloseReason reason, long expectedEpoch) implements FixedSize {
         /** Whether the command needs the duty SESSIONS, because neither the client nor its silence ends the session. */
         public boolean isKill() {
-            return reason == CloseReason.KILLED || reason == CloseReason.REVOKED;
-        }
-
-        /**
-         * Whether the session is killed only to free a slot for another session. A kill otherwise ignores
-         * {@code expectedEpoch}, so a nonzero value marks this case.
-         */
-        public boolean isEviction() {
-            return reason == CloseReason.KILLED && expectedEpoch != 0;
+            return reason != CloseReason.CLIENT && reason != CloseReason.EXPIRED;
         }
     }
 
@@ -489,6 +506,90 @@ public sealed interface Command {
         }
     }
 
+    /**
+     * Takes the place of a write that was rejected before the log. The write's number is used up, and the session keeps
+     * the error like any result, so a resent write gets it from every member. The write's data is not logged.
+     *
+     * @param cause the check that has rejected the write
+     * @param kind the {@link #recordName} of the write, for the audit log
+     * @param path the path at fault, cut to {@link #PATH_CHARS_MAX}; empty if there is none
+     * @param owner the owner of the ephemeral that the write would have created, for the audit log
+     * @param code the error
+     * @param failedOperation for a multi the index of the operation that failed, -1 otherwise
+     * @param explanation the details of the error, shortened
+     */
+    record Rejected(
+            Cause cause,
+            String kind,
+            String path,
+            SessionId owner,
+            ErrorCode code,
+            int failedOperation,
+            Explanation explanation)
+            implements Command {
+        /** The longest path that is logged. */
+        public static final int PATH_CHARS_MAX = 512;
+
+        private static final Explanation.Fact STATE_LIMIT = new Explanation.Fact("setting", "state.bytes.max");
+
+        /** The checks before the log. */
+        public enum Cause {
+            /** The receiving member's limits and rules for requests, or a tenant's rate or session limit. */
+            REQUEST,
+            /** The receiving member's check of a write that seems to lack a permission. */
+            DENIAL,
+            /** The leader's check of the state size limit. */
+            STATE_SIZE
+        }
+
+        /** The rejection of a write, whose path and explanation are shortened. */
+        public static Rejected of(Cause cause, Command write, Result.Failure failure, Explanation explanation) {
+            String path = failure.path();
+            return new Rejected(
+                    cause,
+                    write instanceof Rejected earlier ? earlier.kind : write.recordName(),
+                    path.substring(0, Math.min(path.length(), PATH_CHARS_MAX)),
+                    write instanceof Create create ? create.owner() : SessionId.NONE,
+                    failure.code(),
+                    failure.failedOperation(),
+                    explanation.shortened());
+        }
+
+        /** The rejection of a write that would grow the state beyond its limit. */
+        public static Rejected stateFull(Command write, long bytesMax) {
+            Result.Failure failure = Result.Failure.of(ErrorCode.QUOTA_EXCEEDED, write.target());
+            return of(Cause.STATE_SIZE, write, failure, explanationOfFullState(bytesMax));
+        }
+
+        /** The explanation for the cause {@link Cause#STATE_SIZE}. */
+        public static Explanation explanationOfFullState(long bytesMax) {
+            String text = "the ensemble is full: this request would grow the state beyond " + STATE_LIMIT.value()
+                    + ", which is " + bytesMax + " bytes, or its tenant beyond its share of that limit. Delete znodes,"
+                    + " close sessions whose commits have read much data, or give every member more memory";
+            return new Explanation(text, List.of(STATE_LIMIT)).with("limit", bytesMax);
+        }
+
+        /** Whether an error's metadata names the state size limit, rather than a quota. */
+        public static boolean namesStateLimit(Map<String, String> metadata) {
+            return STATE_LIMIT.value().equals(metadata.get(STATE_LIMIT.name()));
+        }
+
+        /** The command's result. It has no path, so that it is small even if the state is full. */
+        public Result.Failure failure() {
+            return new Result.Failure(code, "", failedOperation);
+        }
+
+        /** The explanation, with the path as a fact unless it was cut. */
+        public Explanation explanationWithPath() {
+            return path.isEmpty() || path.length() >= PATH_CHARS_MAX ? explanation : explanation.with("path", path);
+        }
+
+        @Override
+        public long encodedBytesMax() {
+            return EncodedBytes.ofText(kind + path) + EncodedBytes.of(explanation);
+        }
+    }
+
     /** A no-op that only takes a zxid. Linearizable reads wait until it is applied locally. */
     record Barrier() implements FixedSize {}
 
@@ -504,6 +605,11 @@ public sealed interface Command {
          * An administrator asked for it, and the client's lease is respected. A session that may hold a lock is only
          * revoked: it keeps its ephemerals until it expires, or its client closes it. From feature level 3 on.
          */
-        REVOKED
+        REVOKED,
+        /**
+         * A member needs the session's slot. The command is rejected if the session has joined a tenant or created an
+         * ephemeral since the member chose it.
+         */
+        EVICTED
     }
 }

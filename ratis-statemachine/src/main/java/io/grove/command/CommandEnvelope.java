@@ -14,18 +14,42 @@ import io.grove.tree.SessionId;
  * @param acknowledged the client has received all results up to this write number
  * @param caller the caller, against whom every member checks the ACLs
  * @param command the command
+ * @param origin where this copy of the command comes from
  */
 public record CommandEnvelope(
-        SessionId sessionId, long attachEpoch, long writeNumber, long acknowledged, Caller caller, Command command) {
+        SessionId sessionId,
+        long attachEpoch,
+        long writeNumber,
+        long acknowledged,
+        Caller caller,
+        Command command,
+        WriteOrigin origin) {
+
+    /** An envelope without an origin. */
+    public CommandEnvelope(
+            SessionId sessionId,
+            long attachEpoch,
+            long writeNumber,
+            long acknowledged,
+            Caller caller,
+            Command command) {
+        this(sessionId, attachEpoch, writeNumber, acknowledged, caller, command, WriteOrigin.NONE);
+    }
 
     /** A copy of this envelope with another command. */
     public CommandEnvelope with(Command other) {
-        return new CommandEnvelope(sessionId, attachEpoch, writeNumber, acknowledged, caller, other);
+        return new CommandEnvelope(sessionId, attachEpoch, writeNumber, acknowledged, caller, other, origin);
+    }
+
+    /** A copy of this envelope with another caller and origin. */
+    public CommandEnvelope from(Caller otherCaller, WriteOrigin otherOrigin) {
+        return new CommandEnvelope(
+                sessionId, attachEpoch, writeNumber, acknowledged, otherCaller, command, otherOrigin);
     }
 
     /** A copy of this envelope that acknowledges the results up to a write number. */
     public CommandEnvelope acknowledging(long number) {
-        return new CommandEnvelope(sessionId, attachEpoch, writeNumber, number, caller, command);
+        return new CommandEnvelope(sessionId, attachEpoch, writeNumber, number, caller, command, origin);
     }
 
     /** A command of the ensemble itself. */
@@ -40,6 +64,6 @@ public record CommandEnvelope(
 
     /** An upper bound for the size in the log, in bytes. */
     public long encodedBytesMax() {
-        return EncodedBytes.FIELDS + EncodedBytes.of(caller) + command.encodedBytesMax();
+        return EncodedBytes.FIELDS + EncodedBytes.of(caller) + EncodedBytes.of(origin) + command.encodedBytesMax();
     }
 }

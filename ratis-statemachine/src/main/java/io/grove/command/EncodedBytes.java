@@ -44,6 +44,18 @@ final class EncodedBytes {
         return bytes;
     }
 
+    static long of(WriteOrigin origin) {
+        return origin.route() == WriteOrigin.Route.MEMBER ? 0 : ofText(origin.member());
+    }
+
+    static long of(Explanation explanation) {
+        long bytes = ofText(explanation.text());
+        for (Explanation.Fact fact : explanation.facts()) {
+            bytes += ofText(fact.name() + fact.value());
+        }
+        return bytes;
+    }
+
     private static long of(Identity identity) {
         return ofText(identity.scheme()) + ofText(identity.id());
     }

@@ -36,5 +36,9 @@ public enum ErrorCode {
     /** A hard quota, or the session's limit of ephemerals, would be exceeded. */
     QUOTA_EXCEEDED,
     /** The reads of a multi return too much, or there are too many parents to create or znodes to delete. */
-    TOO_LARGE
+    TOO_LARGE,
+    /** A tenant's rate limit did not pass the write in time. Only a {@link Command.Rejected} has this code. */
+    OVERLOADED,
+    /** The member does not know the operation. Only a {@link Command.Rejected} has this code. */
+    UNIMPLEMENTED
 }

@@ -22,6 +22,12 @@ public final class FeatureLevel {
     /** Also adds revoked sessions, and rejects a contender for a lock that would overlook an earlier contender. */
     public static final int ONE_HOLDER = SESSION_SECRETS;
 
+    /**
+     * Also gives rejections, origins, conditional creates and evictions their own forms in the log, and keeps what they
+     * need in the state.
+     */
+    public static final int PLAIN_LOG = SESSION_SECRETS;
+
     /** The level that every supported release knows. A leader raises a lower level to this one by itself. */
     public static final int BASELINE = ACCESS;
 

@@ -2,14 +2,15 @@ package io.grove.history;
 
 import io.grove.codec.FormatException;
 import io.grove.codec.NewerVersionException;
+import io.grove.level2.LevelTwo;
 import io.grove.snapshot.ChunkInputStream;
 import io.grove.snapshot.ChunkOutputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.PushbackInputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -18,24 +19,32 @@ import java.util.UUID;
 
 /**
  * A file of a continuous backup with the log entries between two marks (log positions with a state digest). Its format
- * is the text GROVCMDS, a version of four bytes, and checksummed chunks as in snapshots, labelled with the id of the
- * ensemble. The chunks hold a history without a snapshot, as {@link HistoryWriter} writes it: a mark, entries, a mark,
- * and the end. An instance writes one file.
+ * is the text GROVCMDS, a version of four bytes, and checksummed chunks as in snapshots. The chunks hold the 16 bytes of
+ * the ensemble's id, and a history without a snapshot, as {@link HistoryWriter} writes it: a mark, entries, a mark, and
+ * the end. Version 1, which is written below feature level 3, has the id in the first chunk's label instead. An
+ * instance writes one file.
  */
 public final class CommandFile implements Closeable {
     private static final byte[] MAGIC = "GROVCMDS".getBytes(StandardCharsets.US_ASCII);
-    private static final int VERSION = 1;
+    private static final int VERSION = 2;
+    private static final int LABELLED_VERSION = 1;
 
     private final ChunkOutputStream chunks;
     private final HistoryWriter writer;
 
-    /** Begins a file for the log entries after the position {@code before}. */
-    public CommandFile(OutputStream out, UUID ensemble, Mark before) throws IOException {
+    /** Begins a file for the log entries after the position {@code before}, at which the state has this level. */
+    public CommandFile(OutputStream out, UUID ensemble, Mark before, int featureLevel) throws IOException {
+        boolean isLabelled = LevelTwo.appliesAt(featureLevel);
         out.write(ByteBuffer.allocate(MAGIC.length + Integer.BYTES)
                 .put(MAGIC)
-                .putInt(VERSION)
+                .putInt(isLabelled ? LABELLED_VERSION : VERSION)
                 .array());
-        chunks = new ChunkOutputStream(out, Optional.of(ensemble));
+        chunks = new ChunkOutputStream(out, isLabelled ? Optional.of(ensemble) : Optional.empty());
+        if (!isLabelled) {
+            DataOutputStream id = new DataOutputStream(chunks);
+            id.writeLong(ensemble.getMostSignificantBits());
+            id.writeLong(ensemble.getLeastSignificantBits());
+        }
         writer = new HistoryWriter(chunks);
         writer.mark(before);
     }
@@ -59,14 +68,18 @@ public final class CommandFile implements Closeable {
 
     /** The ensemble of a file. Only the first chunk is read and checked. */
     public static UUID ensemble(InputStream in) throws IOException {
-        try (ChunkInputStream chunks = chunks(in)) {
-            return label(chunks, chunks.read());
+        int version = version(in);
+        try (ChunkInputStream chunks = new ChunkInputStream(in)) {
+            return ensemble(chunks, version);
         }
     }
 
     /** The log index after which a file begins. Only the first chunk is read and checked. */
     public static long after(InputStream in) throws IOException {
-        try (DataInputStream parts = new DataInputStream(chunks(in))) {
+        int version = version(in);
+        try (ChunkInputStream chunks = new ChunkInputStream(in)) {
+            ensemble(chunks, version);
+            DataInputStream parts = new DataInputStream(chunks);
             parts.skipNBytes(1);
             return parts.readLong();
         }
@@ -80,14 +93,12 @@ public final class CommandFile implements Closeable {
      */
     public static boolean read(InputStream in, UUID ensemble, long after, long last, HistorySink sink)
             throws IOException {
-        try (ChunkInputStream chunks = chunks(in)) {
-            PushbackInputStream parts = new PushbackInputStream(chunks);
-            int first = parts.read();
-            UUID found = label(chunks, first);
+        int version = version(in);
+        try (ChunkInputStream parts = new ChunkInputStream(in)) {
+            UUID found = ensemble(parts, version);
             if (!found.equals(ensemble)) {
                 throw new FormatException("it belongs to another ensemble, " + found);
             }
-            parts.unread(first);
             Order order = new Order(after, last, sink);
             boolean isWanted = HistoryReader.read(parts, order);
             if (isWanted && (order.marks != 2 || parts.read() >= 0)) {
@@ -99,23 +110,30 @@ public final class CommandFile implements Closeable {
         }
     }
 
-    private static ChunkInputStream chunks(InputStream in) throws IOException {
+    private static int version(InputStream in) throws IOException {
         byte[] magic = in.readNBytes(MAGIC.length);
         byte[] number = in.readNBytes(Integer.BYTES);
         if (!Arrays.equals(magic, MAGIC) || number.length < Integer.BYTES) {
             throw new FormatException("it is not a history command file, or it is truncated");
         }
         int version = ByteBuffer.wrap(number).getInt();
-        if (version != VERSION) {
+        if (version != VERSION && version != LABELLED_VERSION) {
             String message = "it has format version " + version + ", and this version of Grove supports " + VERSION;
             throw version > VERSION ? new NewerVersionException(message) : new FormatException(message);
         }
-        return new ChunkInputStream(in);
+        return version;
     }
 
-    private static UUID label(ChunkInputStream chunks, int firstByte) throws FormatException {
-        return chunks.ensemble()
-                .orElseThrow(() -> new FormatException(firstByte < 0 ? "it is truncated" : "it names no ensemble"));
+    /** Reads the ensemble's id at the start of the chunks. */
+    private static UUID ensemble(ChunkInputStream chunks, int version) throws IOException {
+        if (version == LABELLED_VERSION) {
+            return chunks.ensemble().orElseThrow(() -> new FormatException("it is truncated, or names no ensemble"));
+        }
+        ByteBuffer id = ByteBuffer.wrap(chunks.readNBytes(2 * Long.BYTES));
+        if (id.remaining() < 2 * Long.BYTES) {
+            throw new FormatException("it is truncated");
+        }
+        return new UUID(id.getLong(), id.getLong());
     }
 
     /** Checks that a file's entries and marks come in the expected order, and passes them to another sink. */

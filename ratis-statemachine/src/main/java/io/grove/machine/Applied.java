@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *     applied before, the zxid of that first time
  * @param result the result; for a repeated write, the original result
  * @param changes the znode events in order; empty for a rejected or a repeated command
- * @param explanation the details of a rejection; not retained for a repeated write
+ * @param explanation the details of a rejection; for a repeated write, what its session has kept of them
  * @param releasedBytes the heap size of what the command has deleted or replaced, which earlier states keep alive
  */
 public record Applied(
@@ -64,7 +64,7 @@ public record Applied(
             case Command.SetQuota _, Command.Multi _, Command.Check _, Command.CheckNotExists _ -> null;
             case Command.ReadStat _, Command.ReadData _, Command.ReadChildren _, Command.OpenSession _ -> null;
             case Command.AttachSession _, Command.CloseSession _, Command.Linger _, Command.JoinTenant _ -> null;
-            case Command.ReplaceSessionSecret _ -> null;
+            case Command.ReplaceSessionSecret _, Command.Rejected _ -> null;
             case Command.Reap _, Command.PublishConfig _, Command.RaiseFeatureLevel _, Command.ChangeAccess _ -> null;
             case Command.Move _, Command.MoveTenant _, Command.Barrier _ -> null;
         };

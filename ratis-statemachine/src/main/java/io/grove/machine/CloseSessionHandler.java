@@ -52,7 +52,7 @@ final class CloseSessionHandler implements Handler<Command.CloseSession> {
         for (ZnodePath ephemeral : draft.sessions().ephemerals(session.id())) {
             draft.delete(ephemeral);
         }
-        draft.close(session);
+        draft.close(session.id());
         return new Result.Done();
     }
 
@@ -73,6 +73,10 @@ final class CloseSessionHandler implements Handler<Command.CloseSession> {
             case EXPIRED ->
                 session != null && session.attachEpoch() != close.expectedEpoch() ? ErrorCode.SESSION_MOVED : null;
             case KILLED, REVOKED -> rejectionOfKill(draft, session);
+            case EVICTED ->
+                session == null || draft.sessions().isEvictable(session)
+                        ? rejectionOfKill(draft, session)
+                        : ErrorCode.NOT_EMPTY;
         };
     }
 

@@ -2,7 +2,7 @@ package io.grove.machine;
 
 import io.grove.command.Feature;
 import io.grove.command.FeatureLevel;
-import io.grove.tree.Caller;
+import io.grove.command.WriteOrigin;
 import io.grove.tree.NodeKind;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
@@ -22,7 +22,7 @@ final class Containers {
     static Znode afterWrite(Draft draft, ZnodePath path, Znode znode) {
         boolean persists = znode.kind() == NodeKind.CONTAINER
                 && draft.has(PERSISTING)
-                && !draft.access().caller().identities().contains(Caller.ZOOKEEPER_PROTOCOL);
+                && draft.envelope().origin().route() != WriteOrigin.Route.ZOOKEEPER;
         return persists ? draft.makePersistent(path) : znode;
     }
 }

@@ -144,6 +144,12 @@ final class ContenderCheck {
         return !areReaders && isContender(prefix);
     }
 
+    /** Whether a znode has the name that a {@code Lock} call or one of Grove's libraries gives a contender. */
+    static boolean isNamedByGrove(String name) {
+        String prefix = prefix(name);
+        return name.length() - prefix.length() >= CreateHandler.NUMBER_DIGITS_MIN && GROVE_PREFIXES.contains(prefix);
+    }
+
     private static boolean isContender(String prefix) {
         return GROVE_PREFIXES.contains(prefix) || Recipe.of(prefix) != null;
     }

@@ -5,6 +5,7 @@ import io.grove.command.CommandEnvelope;
 import io.grove.command.ErrorCode;
 import io.grove.command.MoveProgress;
 import io.grove.command.Result;
+import io.grove.level2.LevelTwo;
 import io.grove.session.RecordedWrite;
 import io.grove.session.Session;
 import java.util.List;
@@ -65,7 +66,28 @@ public final class CoordinationMachine {
      * @return the state afterwards, the result, and the znode events
      */
     public static Applied apply(MachineState state, long batchTimeMs, CommandEnvelope envelope) {
-        Draft draft = new Draft(state, batchTimeMs, envelope.caller());
+        Applied applied = execute(state, batchTimeMs, LevelTwo.readOrigin(envelope));
+        Command meant = LevelTwo.meaningOf(envelope.command());
+        return meant == null ? applied : reportedAs(meant, applied);
+    }
+
+    /** The outcome of a command that was logged in a form of level 2, in the terms of the command that it means. */
+    private static Applied reportedAs(Command meant, Applied applied) {
+        RecordedWrite outcome =
+                LevelTwo.read(new RecordedWrite(applied.writeZxid(), applied.result(), applied.explanation(), 0));
+        return new Applied(
+                applied.next(),
+                applied.envelope().with(meant),
+                applied.writeZxid(),
+                outcome.result(),
+                applied.changes(),
+                outcome.explanation(),
+                applied.releasedBytes());
+    }
+
+    /** Like {@link #apply}, for a command that means what it says. */
+    static Applied execute(MachineState state, long batchTimeMs, CommandEnvelope envelope) {
+        Draft draft = new Draft(state, batchTimeMs, envelope);
         if (envelope.sessionId().isNone()) {
             return next(state, draft, batchTimeMs, envelope);
         }
@@ -90,7 +112,7 @@ public final class CoordinationMachine {
         if (envelope.command() instanceof Command.Move move) {
             MoveHandler.Outcome moved = MoveHandler.apply(state, draft, batchTimeMs, move);
             Rejection rejection = moved.rejection();
-            Draft after = new Draft(moved.state(), batchTimeMs, envelope.caller());
+            Draft after = new Draft(moved.state(), batchTimeMs, envelope);
             return recorded(after, envelope, rejection == null ? new Result.Accepted() : rejection.at(after, ""));
         }
         Result result = MoveHandler.holdsOff(state, envelope.command())
@@ -102,7 +124,7 @@ public final class CoordinationMachine {
     private static Applied recorded(Draft draft, CommandEnvelope envelope, Result result) {
         Session after = draft.sessions().find(envelope.sessionId());
         if (after != null) {
-            draft.record(after, envelope.acknowledged(), result);
+            draft.record(after, result);
         }
         return applied(draft, envelope, result);
     }
@@ -116,10 +138,12 @@ public final class CoordinationMachine {
     }
 
     private static Applied repeated(Draft draft, CommandEnvelope envelope, Session session) {
-        RecordedWrite first = session.window().find(envelope.writeNumber());
-        return first == null
-                ? rejected(draft, envelope, ErrorCode.DUPLICATE_WRITE)
-                : new Applied(draft.finish(), envelope, first.zxid(), first.result(), List.of());
+        RecordedWrite recorded = session.window().find(envelope.writeNumber());
+        if (recorded == null) {
+            return rejected(draft, envelope, ErrorCode.DUPLICATE_WRITE);
+        }
+        RecordedWrite first = LevelTwo.read(recorded);
+        return new Applied(draft.finish(), envelope, first.zxid(), first.result(), List.of(), first.explanation(), 0);
     }
 
     private static Applied rejected(Draft draft, CommandEnvelope envelope, ErrorCode code) {

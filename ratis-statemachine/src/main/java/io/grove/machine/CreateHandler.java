@@ -5,11 +5,13 @@ import io.grove.access.Denial;
 import io.grove.command.Command;
 import io.grove.command.Command.CreateParents;
 import io.grove.command.Command.IfExists;
+import io.grove.command.CommandEnvelope;
 import io.grove.command.ErrorCode;
 import io.grove.command.Feature;
 import io.grove.command.FeatureLevel;
 import io.grove.command.Result;
 import io.grove.command.Result.CreateOutcome;
+import io.grove.command.WriteOrigin;
 import io.grove.session.Session;
 import io.grove.tree.Acl;
 import io.grove.tree.Caller;
@@ -24,10 +26,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Creates a znode, and its missing ancestors if requested, as if one after the other. The checks are, in this order:
- * grant, arguments, owner, path, ACL, parent, CREATE on the parent, name, existing znode, quota, earlier contenders.
+ * grant, arguments, owner, path, ACL, condition, parent, CREATE on the parent, name, existing znode, quota, earlier
+ * contenders.
  */
 final class CreateHandler implements Handler<Command.Create> {
     private static final Feature FIRST_NUMBERS = new Feature("a first version or sequence number", FeatureLevel.ACCESS);
+    private static final Feature OWN_EPHEMERALS =
+            new Feature("rejecting another session's ephemeral", FeatureLevel.PLAIN_LOG);
     static final int NUMBER_DIGITS_MIN = 10;
 
     @Override
@@ -117,12 +122,30 @@ final class CreateHandler implements Handler<Command.Create> {
             if (parent == null) {
                 return failure(create.parents() == CreateParents.NO ? Rejection.of(ErrorCode.NO_NODE) : noPath());
             }
+            if (isOutdated(parent)) {
+                return new Result.Done();
+            }
             Znode existing = draft.find(parent);
             if (existing != null) {
                 return applyBelow(parent, existing, acl);
             }
             Rejection rejection = rejectionOfAncestors(parent, acl);
             return rejection == null ? applyBelow(parent, draft.existing(parent), acl) : failure(rejection);
+        }
+
+        /** Whether this is an ephemeral that no stream asks for: a member sends it for its owner, or a Write call. */
+        private boolean isForUnaryCall() {
+            CommandEnvelope envelope = draft.envelope();
+            return !owner.isNone()
+                    && (!owner.equals(envelope.sessionId())
+                            || envelope.origin().route() == WriteOrigin.Route.WRITE_CALL);
+        }
+
+        /** Whether the owner's contenders in this queue have changed since the zxid that the command names. */
+        private boolean isOutdated(ZnodePath queue) {
+            return create.seenZxid().isPresent()
+                    && draft.sessions().latestContenderChange(owner, queue)
+                            > create.seenZxid().getAsLong();
         }
 
         private @Nullable Rejection contradiction() {
@@ -195,6 +218,9 @@ final class CreateHandler implements Handler<Command.Create> {
             }
             Znode znode = draft.create(
                     path, parent, create.mode().kind(), owner, create.ttlMs(), acl, create.data(), create.first());
+            if (isForUnaryCall() && ContenderCheck.isNamedByGrove(path.name())) {
+                draft.changeContenders(owner, changes -> changes.afterCreation(parentPath, draft.zxid()));
+            }
             return new Result.Created(path.value(), znode.stat(), CreateOutcome.CREATED);
         }
 
@@ -229,7 +255,11 @@ final class CreateHandler implements Handler<Command.Create> {
 
         /** The result when the znode to create exists. */
         private Result applyTo(ZnodePath path, Znode existing) {
-            return switch (create.ifExists()) {
+            // The caller would otherwise rely on a znode that disappears with the other session.
+            boolean isForeign = !owner.isNone()
+                    && !existing.owner().isNone()
+                    && !existing.owner().equals(owner);
+            return switch (isForeign && draft.has(OWN_EPHEMERALS) ? IfExists.FAIL : create.ifExists()) {
                 case KEEP ->
                     draft.isAllowedByAcl(Permission.READ, existing)
                             ? new Result.Created(path.value(), existing.stat(), CreateOutcome.KEPT)

@@ -34,8 +34,8 @@ public record Denials(MachineState state, Access access) {
      * it is.
      */
     public static @Nullable Applied failedTrial(MachineState state, Caller caller, Command command) {
-        // These commands are always logged as they are, because the StandIn that replaces a denied write cannot express
-        // the audit operations kill_session and reset_acl.
+        // These commands are always logged as they are, because the kind of a rejected command does not show the audit
+        // operations kill_session and reset_acl.
         boolean isKept =
                 command instanceof Command.CloseSession || caller.identities().contains(Caller.ACL_RESET);
         if (isKept || !isLikely(state, caller, command)) {
@@ -52,7 +52,7 @@ public record Denials(MachineState state, Access access) {
     }
 
     private static Applied trial(MachineState state, Caller caller, Command command) {
-        return CoordinationMachine.apply(state, state.timeMs(), CommandEnvelope.ofEnsemble(caller, command));
+        return CoordinationMachine.execute(state, state.timeMs(), CommandEnvelope.ofEnsemble(caller, command));
     }
 
     /**
@@ -107,15 +107,16 @@ public record Denials(MachineState state, Access access) {
             case Command.SetQuota set -> access.quotaDenial(set.path(), state.tree()) == null;
             case Command.ChangeAccess change -> {
                 List<AccessEdit> edits = change.edits();
+                CommandEnvelope envelope = CommandEnvelope.ofEnsemble(access.caller(), change);
                 yield access.hasAdminPermission(state.tree())
-                        || OwnerChanges.rejectionOfEdits(new Draft(state, 0, access.caller()), edits) == null;
+                        || OwnerChanges.rejectionOfEdits(new Draft(state, 0, envelope), edits) == null;
             }
             case Command.Move _, Command.MoveTenant _ -> access.hasAdminPermission(state.tree());
             case Command.RaiseFeatureLevel _ -> access.lackingInLog(Duty.MEMBERS, state.tree()) == null;
             case Command.CloseSession close ->
                 !close.isKill() || access.lackingInLog(Duty.SESSIONS, state.tree()) == null;
-            // Clients log a barrier only in place of a malformed write.
-            case Command.Barrier _ -> access.caller().isSuper();
+            // No permission covers these log entries.
+            case Command.Rejected _, Command.Barrier _ -> access.caller().isSuper();
             case Command.OpenSession _, Command.AttachSession _, Command.Linger _, Command.JoinTenant _ -> true;
             case Command.ReplaceSessionSecret _ -> true;
             case Command.Reap _, Command.PublishConfig _ -> true;

@@ -71,6 +71,7 @@ public final class Dispatch {
             case Command.ChangeAccess change -> new Bound<>(change, new ChangeAccessHandler());
             case Command.Move move -> new Bound<>(move, new MoveHandler());
             case Command.MoveTenant move -> new Bound<>(move, new TenantMoveHandler());
+            case Command.Rejected rejected -> new Bound<>(rejected, new RejectedHandler());
             case Command.Barrier barrier -> new Bound<>(barrier, new BarrierHandler());
         };
     }
@@ -108,7 +109,7 @@ public final class Dispatch {
             case Command.CloseSession _, Command.Linger _, Command.JoinTenant _ -> checkAndApply(draft, command);
             case Command.Reap _, Command.PublishConfig _, Command.RaiseFeatureLevel _ -> checkAndApply(draft, command);
             case Command.ChangeAccess _, Command.Move _, Command.MoveTenant _ -> checkAndApply(draft, command);
-            case Command.ReplaceSessionSecret _, Command.Barrier _ -> checkAndApply(draft, command);
+            case Command.ReplaceSessionSecret _, Command.Rejected _, Command.Barrier _ -> checkAndApply(draft, command);
         };
     }
 
@@ -133,7 +134,7 @@ public final class Dispatch {
             case Command.Delete _, Command.DeleteTree _, Command.SetQuota _, Command.Multi _, Command.Check _ -> false;
             case Command.CheckNotExists _, Command.ReadStat _, Command.ReadData _, Command.ReadChildren _ -> false;
             case Command.OpenSession _, Command.AttachSession _, Command.CloseSession _, Command.Linger _ -> false;
-            case Command.ReplaceSessionSecret _ -> false;
+            case Command.ReplaceSessionSecret _, Command.Rejected _ -> false;
             case Command.JoinTenant _, Command.Reap _, Command.PublishConfig _, Command.RaiseFeatureLevel _ -> false;
             case Command.ChangeAccess _, Command.Move _, Command.MoveTenant _, Command.Barrier _ -> false;
         };

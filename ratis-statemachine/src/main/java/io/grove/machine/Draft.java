@@ -3,17 +3,19 @@ package io.grove.machine;
 import io.grove.access.Access;
 import io.grove.access.AccessTable;
 import io.grove.command.Change;
+import io.grove.command.CommandEnvelope;
 import io.grove.command.Explanation;
 import io.grove.command.Feature;
 import io.grove.command.FeatureLevel;
 import io.grove.command.Result;
+import io.grove.command.WriteOrigin;
+import io.grove.session.ContenderChanges;
 import io.grove.session.RecordedWrite;
 import io.grove.session.Session;
 import io.grove.session.SessionTable;
 import io.grove.session.WriteWindow;
 import io.grove.tree.Acl;
 import io.grove.tree.AclSchemes;
-import io.grove.tree.Caller;
 import io.grove.tree.FirstNumbers;
 import io.grove.tree.Identity;
 import io.grove.tree.NodeKind;
@@ -28,6 +30,7 @@ import io.grove.tree.ZnodeTree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +48,10 @@ final class Draft {
     /** The limit on the sum of depths for deleted trees: many thousands of znodes at usual depths. */
     static final int LEVELS_OF_TREES_MAX = 1_000_000;
 
+    private static final Feature PLAIN_LOG = new Feature("the state of level 3", FeatureLevel.PLAIN_LOG);
+
     private final MachineState before;
+    private final CommandEnvelope envelope;
     private long zxid;
     private final long timeMs;
     private final Access access;
@@ -76,11 +82,12 @@ final class Draft {
         private int ofTrees;
     }
 
-    Draft(MachineState before, long batchTimeMs, Caller caller) {
+    Draft(MachineState before, long batchTimeMs, CommandEnvelope envelope) {
         this.before = before;
+        this.envelope = envelope;
         this.zxid = before.zxid() + 1;
         this.timeMs = Math.max(before.timeMs(), batchTimeMs);
-        this.access = before.accessOf(caller);
+        this.access = before.accessOf(envelope.caller());
         this.policy = before.access();
         this.tree = before.tree();
         this.sessions = before.sessions();
@@ -103,6 +110,11 @@ final class Draft {
     /** The time of the command, milliseconds since 1970 by the log's clock. */
     long timeMs() {
         return timeMs;
+    }
+
+    /** The envelope of the command. */
+    CommandEnvelope envelope() {
+        return envelope;
     }
 
     /** The rights of the caller, under the policy before the command. */
@@ -132,6 +144,10 @@ final class Draft {
 
     AccessTable policy() {
         return policy;
+    }
+
+    int featureLevel() {
+        return featureLevel;
     }
 
     boolean has(Feature feature) {
@@ -285,6 +301,9 @@ final class Draft {
         footprint = footprint.plusParents(parentAfter.children().isEmpty() ? -1 : 0);
         if (!znode.owner().isNone()) {
             sessions = sessions.withoutEphemeral(znode.owner(), path);
+            if (ContenderCheck.isNamedByGrove(path.name())) {
+                changeContenders(znode.owner(), changes -> changes.afterDeletion(parent, zxid));
+            }
         }
         changed(new Change.NodeDeleted(path, znode.acl(), parentAfter.acl()));
     }
@@ -372,35 +391,60 @@ final class Draft {
         contentDigest += StateDigest.session(session) - StateDigest.session(old);
     }
 
+    /** Changes the record of an open session's contenders. */
+    void changeContenders(SessionId id, UnaryOperator<ContenderChanges> change) {
+        Session old = Objects.requireNonNull(sessions.find(id), "EPHEMERAL_HAS_LIVE_OWNER");
+        ContenderChanges changed = change.apply(old.contenders());
+        Session session = old.withContenders(has(PLAIN_LOG) ? changed.replicated() : changed);
+        replace(old, session);
+        footprint = footprint.plusSessions(
+                HeapBytes.ofContenders(session.contenders()) - HeapBytes.ofContenders(old.contenders()));
+    }
+
     /** Raises the feature level, unless it is already as high. */
     void raiseFeatureLevel(int level) {
         featureLevel = Math.max(featureLevel, level);
     }
 
     /** Closes a session whose ephemerals have been deleted. */
-    void close(Session session) {
-        sessions = sessions.without(session.id());
+    void close(SessionId id) {
+        Session session = Objects.requireNonNull(sessions.find(id));
+        sessions = sessions.without(id);
         Footprint rest = footprint.plus(session, -1);
         releasedBytes += footprint.bytes() - rest.bytes();
         footprint = rest;
         contentDigest -= StateDigest.session(session) + StateDigest.writes(session);
     }
 
-    /** Records the result of a session's next write, and forgets the results that the client has acknowledged. */
-    void record(Session session, long acknowledged, Result result) {
+    /**
+     * Records the result of a session's next write, and forgets the results that the client has acknowledged. From
+     * level 3 on, the session of a ZooKeeper client keeps none, because that client never resends a write.
+     */
+    void record(Session session, Result result) {
         WriteWindow window = session.window();
-        long forgottenBytes = 0;
+        boolean isKept = envelope.origin().route() != WriteOrigin.Route.ZOOKEEPER || !has(PLAIN_LOG);
+        long acknowledged = isKept ? envelope.acknowledged() : window.lastNumber();
+        long growth = 0;
         for (int i = 0; i < window.countUpTo(acknowledged); i++) {
             RecordedWrite forgotten = window.recorded().get(i);
             contentDigest -= StateDigest.write(session.id(), window.firstNumber() + i, forgotten);
-            forgottenBytes += HeapBytes.ofRecorded(forgotten.result());
+            growth -= HeapBytes.ofRecorded(forgotten);
         }
-        footprint = footprint.plusResults(session, HeapBytes.ofRecorded(result) - forgottenBytes);
-        releasedBytes += forgottenBytes;
-        RecordedWrite write = new RecordedWrite(zxid, result);
-        Session after = session.withWindow(window.plus(acknowledged, write));
-        replace(session, after);
-        contentDigest += StateDigest.write(session.id(), after.lastWriteNumber(), write);
+        releasedBytes -= growth;
+        if (isKept) {
+            boolean isExplained = result instanceof Result.Failure && has(PLAIN_LOG);
+            RecordedWrite write = new RecordedWrite(
+                    zxid,
+                    result,
+                    isExplained ? explanation.shortened() : Explanation.NONE,
+                    envelope.origin().checksum());
+            replace(session, session.withWindow(window.plus(acknowledged, write)));
+            contentDigest += StateDigest.write(session.id(), window.lastNumber() + 1, write);
+            growth += HeapBytes.ofRecorded(write);
+        } else {
+            replace(session, session.withWindow(window.plusUnrecorded()));
+        }
+        footprint = footprint.plusResults(session, growth);
     }
 
     /** Reverts everything: a rejected command changes nothing. */

@@ -11,7 +11,7 @@ import io.grove.tree.ZnodeTree;
 
 /**
  * The memory that a state needs, in bytes. It is computed from the content with {@link HeapBytes}, so it is equal on
- * all members and after a restart. It is stored in no file, is not part of the digest, and no command depends on it.
+ * all members of a release, and after a restart. It is stored in no file, is not part of the digest, and no command depends on it.
  *
  * @param lasting znodes that stay until a client deletes them or their time to live is over, quotas, and the policy
  * @param passing ephemerals and containers, of which locks consist
@@ -80,12 +80,16 @@ public record Footprint(long lasting, long passing, long parents, long sessions,
                 lasting,
                 passing,
                 parents,
-                sessions + sign * HeapBytes.ofSession(session.terms()),
+                sessions + sign * (HeapBytes.ofSession(session.terms()) + HeapBytes.ofContenders(session.contenders())),
                 owned.plus(session, sign * HeapBytes.ofResults(session)));
     }
 
     Footprint plusLasting(long bytes) {
         return bytes == 0 ? this : new Footprint(lasting + bytes, passing, parents, sessions, owned);
+    }
+
+    Footprint plusSessions(long bytes) {
+        return bytes == 0 ? this : new Footprint(lasting, passing, parents, sessions + bytes, owned);
     }
 
     Footprint plusResults(Session session, long bytes) {

@@ -4,8 +4,10 @@ import io.grove.access.AccessTable;
 import io.grove.access.Tenant;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
+import io.grove.command.Explanation;
 import io.grove.command.MoveEdit;
 import io.grove.command.Result;
+import io.grove.session.ContenderChanges;
 import io.grove.session.RecordedWrite;
 import io.grove.session.Session;
 import io.grove.tree.Acl;
@@ -65,6 +67,16 @@ public final class HeapBytes {
      * but counts as 1 towards the limit on those reads.
      */
     private static final long READS_MAX = 50L * ReadHandler.BYTES_MAX;
+
+    /** An entry of {@link ContenderChanges}. */
+    private static final long LISTED_QUEUE = 32;
+
+    private static final long EXPLANATION_MAX = RESULT
+            + LIST
+            + STRING
+            + ARRAY
+            + Character.BYTES * Explanation.SHORT_CHARS_MAX
+            + Explanation.SHORT_FACTS_MAX * (RESULT + 2 * (STRING + ARRAY));
 
     private HeapBytes() {}
 
@@ -127,12 +139,30 @@ public final class HeapBytes {
     public static long ofResults(Session session) {
         long bytes = 0;
         for (RecordedWrite write : session.window().recorded().toList()) {
-            bytes += ofRecorded(write.result());
+            bytes += ofRecorded(write);
         }
         return bytes;
     }
 
-    /** A result that a session remembers. */
+    /** The queues that a session lists. */
+    static long ofContenders(ContenderChanges contenders) {
+        return contenders.isReplicated() ? LISTED_QUEUE * contenders.queues().size() : 0;
+    }
+
+    /** A result that a session remembers, with its explanation. */
+    public static long ofRecorded(RecordedWrite write) {
+        long bytes = ofRecorded(write.result());
+        Explanation explanation = write.explanation();
+        if (write.result() instanceof Result.Failure && !explanation.equals(Explanation.NONE)) {
+            bytes += RESULT + LIST + ofText(explanation.text(), 0);
+            for (Explanation.Fact fact : explanation.facts()) {
+                bytes += RESULT + ofText(fact.name(), 0) + ofText(fact.value(), 0);
+            }
+        }
+        return bytes;
+    }
+
+    /** A result that a session remembers, without its explanation. */
     public static long ofRecorded(Result result) {
         return RECORDED + ofResult(result);
     }
@@ -162,7 +192,12 @@ public final class HeapBytes {
 
     /** The most that a command can add to the footprint of any state, excluding the policy, which has its own limit. */
     public static long growthMax(CommandEnvelope envelope) {
-        return contentMax(envelope) + RECORDED + LIST + resultMax(envelope.command());
+        return contentMax(envelope) + recordedMax(envelope.command()) + EXPLANATION_MAX;
+    }
+
+    /** The largest result of a command, without its explanation. */
+    public static long recordedMax(Command command) {
+        return RECORDED + LIST + resultMax(command);
     }
 
     /** Like {@link #growthMax}, but without the command's result, which its session soon forgets. */
@@ -189,7 +224,7 @@ public final class HeapBytes {
                 ? 1
                 : create.path().chars().filter(next -> next == '/').count();
         long each = ZNODE + PARENT + ATTRIBUTES + INDEXED + 2 * pathMax(create) + aclMax(create.acl(), caller);
-        return znodes * each + ofData(create.data());
+        return znodes * each + ofData(create.data()) + (create.mode().isEphemeral() ? LISTED_QUEUE : 0);
     }
 
     /**

@@ -8,7 +8,7 @@ import io.grove.command.Feature;
 import io.grove.command.FeatureLevel;
 import io.grove.command.MoveProgress;
 import io.grove.command.Result;
-import io.grove.command.StateFull;
+import io.grove.level2.LevelTwo;
 import io.grove.session.Session;
 import io.grove.session.SessionTable;
 import io.grove.tree.Caller;
@@ -130,9 +130,7 @@ final class MoveHandler implements Handler<Command.Move> {
 
     /** Whether a command has to be rejected in this state, because it concerns what a running move copies. */
     static boolean holdsOff(MachineState state, Command command) {
-        // The StateFull command that replaces a step which exceeds the state size limit is let through: it fails
-        // anyway, with an error that names the limit.
-        if (!state.move().isRunning() || StateFull.rejectedBy(command) != null) {
+        if (!state.move().isRunning() || LevelTwo.passesMove(command)) {
             return false;
         }
         return switch (command) {
@@ -142,7 +140,7 @@ final class MoveHandler implements Handler<Command.Move> {
                 yield session != null && !session.isInternal();
             }
             case Command.Barrier _, Command.PublishConfig _, Command.RaiseFeatureLevel _ -> false;
-            case Command.ChangeAccess _, Command.Move _ -> false;
+            case Command.ChangeAccess _, Command.Move _, Command.Rejected _ -> false;
             case Command.Create _, Command.Delete _, Command.DeleteTree _, Command.SetData _, Command.Add _ -> true;
             case Command.SetAcl _, Command.SetQuota _, Command.Multi _, Command.Check _ -> true;
             case Command.CheckNotExists _, Command.ReadStat _, Command.ReadData _, Command.ReadChildren _ -> true;

@@ -6,6 +6,9 @@ import io.grove.access.Duty;
 import io.grove.command.Command;
 import io.grove.command.Feature;
 import io.grove.command.Result;
+import io.grove.level2.LevelTwo;
+import io.grove.session.ContenderChanges;
+import io.grove.session.Session;
 import io.grove.tree.Caller;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +38,23 @@ final class RaiseFeatureLevelHandler implements Handler<Command.RaiseFeatureLeve
         if (denial != null) {
             return Rejection.of(denial).at(draft, "");
         }
+        boolean wasLevelTwo = LevelTwo.appliesAt(draft.featureLevel());
         draft.raiseFeatureLevel(raise.level());
+        if (wasLevelTwo && !LevelTwo.appliesAt(raise.level())) {
+            alignContenders(draft);
+        }
         return new Result.Done();
+    }
+
+    /** Until now, each member had its own record of the sessions' contenders. All of them continue from the same one. */
+    private static void alignContenders(Draft draft) {
+        for (Session session : draft.sessions()) {
+            // A running move compares the digest of its sessions, none of which can have called Lock yet.
+            if (session.isInternal() || draft.isMoving()) {
+                draft.replace(session, session.withContenders(ContenderChanges.NONE));
+            } else {
+                draft.changeContenders(session.id(), _ -> ContenderChanges.unknownUpTo(draft.zxid()));
+            }
+        }
     }
 }

@@ -275,6 +275,12 @@ public final class StateDigest {
         if (session.isRevoked()) {
             fingerprint.add(1);
         }
+        if (session.contenders().isReplicated()) {
+            fingerprint.add(session.contenders().othersZxid());
+            session.contenders()
+                    .queues()
+                    .forEach(queue -> fingerprint.add(queue.pathHash()).add(queue.zxid()));
+        }
         return (session.tenant().isEmpty() ? fingerprint : fingerprint.add(session.tenant())).value();
     }
 

@@ -17,6 +17,7 @@ import java.util.Arrays;
  * @param tenant the name of the tenant that it belongs to, empty if there is none
  * @param isRevoked whether an administrator has killed it. It can no longer be used or renewed, and only keeps its
  *     ephemerals while its client may still have a lease
+ * @param contenders when its contenders for locks have changed
  */
 public record Session(
         SessionId id,
@@ -25,7 +26,8 @@ public record Session(
         long lingerMs,
         WriteWindow window,
         String tenant,
-        boolean isRevoked) {
+        boolean isRevoked,
+        ContenderChanges contenders) {
     /** Rejects a negative {@code lingerMs} with {@link IllegalArgumentException}. */
     public Session {
         if (lingerMs < 0) {
@@ -35,7 +37,7 @@ public record Session(
 
     /** A session that has no tenant, and is not revoked. */
     public Session(SessionId id, Command.OpenSession terms, long attachEpoch, long lingerMs, WriteWindow window) {
-        this(id, terms, attachEpoch, lingerMs, window, "", false);
+        this(id, terms, attachEpoch, lingerMs, window, "", false, ContenderChanges.NONE);
     }
 
     /** A new session. */
@@ -92,19 +94,19 @@ public record Session(
      * rejected.
      */
     public Session attached() {
-        return new Session(id, terms, attachEpoch + 1, 0, window, tenant, isRevoked);
+        return new Session(id, terms, attachEpoch + 1, 0, window, tenant, isRevoked, contenders);
     }
 
     /** This session with another secret. */
     public Session withSecretHash(byte[] hash) {
         Command.OpenSession changed =
                 new Command.OpenSession(timeoutMs(), hash, clientName(), terms.labels(), ephemeralsMax(), isInternal());
-        return new Session(id, changed, attachEpoch, lingerMs, window, tenant, isRevoked);
+        return new Session(id, changed, attachEpoch, lingerMs, window, tenant, isRevoked, contenders);
     }
 
     /** This session with a new record of its applied writes. */
     public Session withWindow(WriteWindow windowAfter) {
-        return new Session(id, terms, attachEpoch, lingerMs, windowAfter, tenant, isRevoked);
+        return new Session(id, terms, attachEpoch, lingerMs, windowAfter, tenant, isRevoked, contenders);
     }
 
     /**
@@ -112,16 +114,21 @@ public record Session(
      * is an expiry that was proposed earlier.
      */
     public Session lingering(long lingerMsAfter) {
-        return new Session(id, terms, attachEpoch + 1, lingerMsAfter, window, tenant, isRevoked);
+        return new Session(id, terms, attachEpoch + 1, lingerMsAfter, window, tenant, isRevoked, contenders);
     }
 
     /** This session with another tenant, or without one if the name is empty. */
     public Session withTenant(String name) {
-        return new Session(id, terms, attachEpoch, lingerMs, window, name, isRevoked);
+        return new Session(id, terms, attachEpoch, lingerMs, window, name, isRevoked, contenders);
     }
 
     /** This session after an administrator has revoked it. */
     public Session revoked() {
-        return new Session(id, terms, attachEpoch, lingerMs, window, tenant, true);
+        return new Session(id, terms, attachEpoch, lingerMs, window, tenant, true, contenders);
+    }
+
+    /** This session after its contenders have changed. */
+    public Session withContenders(ContenderChanges changes) {
+        return new Session(id, terms, attachEpoch, lingerMs, window, tenant, isRevoked, changes);
     }
 }

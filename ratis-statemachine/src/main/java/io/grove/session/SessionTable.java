@@ -78,6 +78,12 @@ public final class SessionTable implements Iterable<Session> {
         return session != null && writeNumber <= session.lastWriteNumber();
     }
 
+    /** See {@link ContenderChanges#latest}; 0 if the session is not open. */
+    public long latestContenderChange(SessionId id, ZnodePath queue) {
+        Session session = find(id);
+        return session == null ? 0 : session.contenders().latest(queue);
+    }
+
     /** Number of open sessions. */
     public int size() {
         return sessions.size();

@@ -46,4 +46,9 @@ public record WriteWindow(long lastNumber, PersistentQueue<RecordedWrite> record
     public WriteWindow plus(long acknowledged, RecordedWrite write) {
         return new WriteWindow(lastNumber + 1, recorded.shifted(countUpTo(acknowledged), write));
     }
+
+    /** The window after a next write whose client needs neither its result nor any earlier one. */
+    public WriteWindow plusUnrecorded() {
+        return new WriteWindow(lastNumber + 1, PersistentQueue.empty());
+    }
 }

@@ -1,5 +1,6 @@
 package io.grove.snapshot;
 
+import io.grove.level2.EnsembleLabel;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 

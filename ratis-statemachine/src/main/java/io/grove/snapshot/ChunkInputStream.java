@@ -1,6 +1,7 @@
 package io.grove.snapshot;
 
 import io.grove.codec.FormatException;
+import io.grove.level2.EnsembleLabel;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -30,9 +31,9 @@ public final class ChunkInputStream extends InputStream {
         this.in = in;
     }
 
-    /** The ensemble id from the {@link EnsembleLabel}; available once a byte has been read. */
-    public Optional<UUID> ensemble() {
-        return ensemble;
+    /** The ensemble id from the first chunk's {@link EnsembleLabel}. Reads that chunk if necessary. */
+    public Optional<UUID> ensemble() throws IOException {
+        return chunkIndex > 0 || hasMore() ? ensemble : Optional.empty();
     }
 
     @Override

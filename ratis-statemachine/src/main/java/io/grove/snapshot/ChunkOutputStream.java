@@ -1,5 +1,6 @@
 package io.grove.snapshot;
 
+import io.grove.level2.EnsembleLabel;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;

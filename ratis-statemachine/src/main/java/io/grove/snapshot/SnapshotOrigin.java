@@ -37,7 +37,7 @@ public record SnapshotOrigin(Optional<UUID> ensemble, long zxid) {
         try (ChunkInputStream chunks = new ChunkInputStream(in)) {
             byte[] item = ItemReader.bytesOfNext(chunks);
             if (item != null && SnapshotCodec.decode(item) instanceof SnapshotItem.Header header) {
-                return result.apply(chunks.ensemble(), header);
+                return result.apply(header.ensemble().isPresent() ? header.ensemble() : chunks.ensemble(), header);
             }
             throw new FormatException("the snapshot does not begin with its header");
         }

@@ -6,11 +6,13 @@ import io.grove.codec.NewerVersionException;
 import io.grove.codec.SnapshotItem;
 import io.grove.collection.PersistentQueue;
 import io.grove.command.FeatureLevel;
+import io.grove.level2.LevelTwo;
 import io.grove.machine.ContentCheck;
 import io.grove.machine.Footprint;
 import io.grove.machine.HeapBytes;
 import io.grove.machine.MachineState;
 import io.grove.machine.StateDigest;
+import io.grove.session.ContenderChanges;
 import io.grove.session.RecordedWrite;
 import io.grove.session.Session;
 import io.grove.session.SessionTable;
@@ -109,7 +111,7 @@ public final class SnapshotReader {
         item = next();
         AccessTable access = readAccess(header);
         readQuotas();
-        readSessions(access);
+        readSessions(header, access);
         footprint = Footprint.of(sessions, quotas, access);
         ContentCheck contents = new ContentCheck(header.zxid(), header.timeMs());
         TreeLoader loader = new TreeLoader((path, znode) -> {
@@ -193,7 +195,7 @@ public final class SnapshotReader {
         }
     }
 
-    private void readSessions(AccessTable access) throws IOException {
+    private void readSessions(SnapshotItem.Header header, AccessTable access) throws IOException {
         SessionId last = SessionId.NONE;
         while (item instanceof SnapshotItem.OfSession session) {
             if (session.id().compareTo(last) <= 0) {
@@ -212,7 +214,10 @@ public final class SnapshotReader {
                     session.lingerMs(),
                     window,
                     session.tenant(),
-                    session.isRevoked()));
+                    session.isRevoked(),
+                    LevelTwo.appliesAt(header.featureLevel())
+                            ? ContenderChanges.unknownUpTo(header.zxid())
+                            : session.contenders()));
         }
     }
 
@@ -226,7 +231,7 @@ public final class SnapshotReader {
                         + " is out of order, after write " + last);
             }
             last = write.writeNumber();
-            recorded = recorded.shifted(0, new RecordedWrite(write.zxid(), write.result()));
+            recorded = recorded.shifted(0, write.write());
             writeCount++;
             item = next();
         }

@@ -2,6 +2,7 @@ package io.grove.snapshot;
 
 import io.grove.codec.SnapshotCodec;
 import io.grove.codec.SnapshotItem;
+import io.grove.level2.LevelTwo;
 import io.grove.machine.MachineState;
 import io.grove.session.RecordedWrite;
 import io.grove.session.Session;
@@ -34,18 +35,19 @@ public final class SnapshotWriter {
         write(state, Optional.empty(), out);
     }
 
-    /** Writes a backup: a snapshot labelled with its ensemble id, if there is one; see {@link SnapshotOrigin}. */
+    /** Writes a backup: a snapshot that names its ensemble, if that has an id; see {@link SnapshotOrigin}. */
     public static void write(MachineState state, Optional<UUID> ensemble, OutputStream out) throws IOException {
         out.write(SnapshotFormat.preamble());
-        try (ChunkOutputStream chunks = new ChunkOutputStream(out, ensemble)) {
-            new SnapshotWriter(chunks).writeItems(state);
+        boolean isLevelTwo = LevelTwo.appliesAt(state.featureLevel());
+        try (ChunkOutputStream chunks = new ChunkOutputStream(out, ensemble.filter(_ -> isLevelTwo))) {
+            new SnapshotWriter(chunks).writeItems(state, ensemble.filter(_ -> !isLevelTwo));
         }
         out.flush();
     }
 
-    private void writeItems(MachineState state) throws IOException {
+    private void writeItems(MachineState state, Optional<UUID> ensemble) throws IOException {
         write(new SnapshotItem.Header(
-                state.zxid(), state.timeMs(), state.digest(), state.featureLevel(), state.move()));
+                state.zxid(), state.timeMs(), state.digest(), state.featureLevel(), state.move(), ensemble));
         if (state.access().version() != 0) {
             write(new SnapshotItem.OfAccess(state.access()));
         }
@@ -53,6 +55,7 @@ public final class SnapshotWriter {
             write(new SnapshotItem.OfQuota(
                     path, Objects.requireNonNull(state.quotas().find(path))));
         }
+        boolean isLevelTwo = LevelTwo.appliesAt(state.featureLevel());
         long writes = 0;
         for (Session session : state.sessions()) {
             write(new SnapshotItem.OfSession(
@@ -62,10 +65,11 @@ public final class SnapshotWriter {
                     session.lingerMs(),
                     session.lastWriteNumber(),
                     session.tenant(),
-                    session.isRevoked()));
+                    session.isRevoked(),
+                    session.contenders()));
             long number = session.window().firstNumber();
             for (RecordedWrite recorded : session.window().recorded().toList()) {
-                write(new SnapshotItem.OfWrite(number++, recorded.zxid(), recorded.result()));
+                write(new SnapshotItem.OfWrite(number++, isLevelTwo ? LevelTwo.write(recorded) : recorded));
                 writes++;
             }
         }

@@ -18,12 +18,6 @@ public record Caller(List<Identity> identities) {
     /** A member adds this identity to an administrator for one write, which then overrides the ACL of its znode. */
     public static final Identity ACL_RESET = new Identity(Identity.SUPER, "ACL reset");
 
-    /**
-     * A member adds this identity to each write of a ZooKeeper client, which then gets ZooKeeper's semantics. It proves
-     * nothing, and no ACL can name it.
-     */
-    public static final Identity ZOOKEEPER_PROTOCOL = new Identity(Identity.WORLD, "zookeeper");
-
     /** The anonymous caller. */
     public static final Caller ANONYMOUS = new Caller(List.of());
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grove.command.Batch;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
+import io.grove.level2.LevelTwo;
 import io.grove.testing.Described;
 import io.grove.testing.Goldens;
 import io.grove.testing.Samples;
@@ -43,7 +44,8 @@ final class LogGoldenTest {
                 "log-v1-first-numbers",
                 "log-v1-tenants",
                 "log-v1-add",
-                "log-v1-session-secret");
+                "log-v1-session-secret",
+                "log-v1-level-3");
     }
 
     @ParameterizedTest
@@ -79,6 +81,13 @@ final class LogGoldenTest {
                                         && change.edits().equals(Samples.tenantEdits())))
                         .toList());
         Goldens.writeIfMissing("log-v1-tenants", LogCodec.encode(tenants), Described.text(tenants));
+
+        Batch third = new Batch(
+                1_750_000_000_123L,
+                Samples.envelopes().stream()
+                        .filter(envelope -> !LevelTwo.write(envelope).equals(envelope))
+                        .toList());
+        Goldens.writeIfMissing("log-v1-level-3", LogCodec.encode(third), Described.text(third));
         Goldens.assertDescribes(name, Described.text(LogCodec.decode(Goldens.bytes(name))));
     }
 

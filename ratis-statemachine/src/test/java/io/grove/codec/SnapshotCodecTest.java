@@ -11,6 +11,7 @@ import io.grove.tree.Quota;
 import io.grove.tree.ZnodePath;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Tests individual snapshot items. Whole snapshots are tested in the snapshot reader's package. */
@@ -19,7 +20,7 @@ final class SnapshotCodecTest {
 
     @Test
     void itemsRoundTrip() throws FormatException {
-        assertRoundTrips(new SnapshotItem.Header(1, 2, -3, 1, MoveProgress.NONE));
+        assertRoundTrips(new SnapshotItem.Header(1, 2, -3, 1, MoveProgress.NONE, Optional.empty()));
         assertRoundTrips(FOOTER);
         for (Quota quota : Samples.quotas()) {
             assertRoundTrips(new SnapshotItem.OfQuota(new ZnodePath("/a"), quota));
@@ -34,7 +35,7 @@ final class SnapshotCodecTest {
     @Test
     void concatenatedItemsAreRejected() {
         byte[] footer = SnapshotCodec.encode(FOOTER);
-        byte[] header = SnapshotCodec.encode(new SnapshotItem.Header(1, 2, 3, 1, MoveProgress.NONE));
+        byte[] header = SnapshotCodec.encode(new SnapshotItem.Header(1, 2, 3, 1, MoveProgress.NONE, Optional.empty()));
         for (List<byte[]> several : List.of(List.of(footer, footer), List.of(header, footer))) {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             several.forEach(bytes::writeBytes);

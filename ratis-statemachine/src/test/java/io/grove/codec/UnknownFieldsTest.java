@@ -12,6 +12,7 @@ import io.grove.command.Result;
 import io.grove.log.v1.EnvelopeEntry;
 import io.grove.log.v1.SnapshotItemRecord;
 import io.grove.machine.MachineState;
+import io.grove.session.RecordedWrite;
 import io.grove.snapshot.SnapshotSamples;
 import io.grove.testing.Samples;
 import io.grove.testing.States;
@@ -55,7 +56,7 @@ final class UnknownFieldsTest {
             items.addAll(SnapshotSamples.items(SnapshotSamples.bytes(state)));
         }
         for (Result result : Samples.results()) {
-            byte[] item = SnapshotCodec.encode(new SnapshotItem.OfWrite(1, 1, result));
+            byte[] item = SnapshotCodec.encode(new SnapshotItem.OfWrite(1, new RecordedWrite(1, result)));
             items.add(SnapshotItemRecord.parseFrom(item));
         }
         for (SnapshotItemRecord item : items) {

@@ -8,6 +8,7 @@ import io.grove.codec.LogCodec;
 import io.grove.command.Batch;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
+import io.grove.command.FeatureLevel;
 import io.grove.machine.CoordinationMachine;
 import io.grove.machine.MachineState;
 import io.grove.snapshot.ChunkOutputStream;
@@ -41,9 +42,9 @@ class HistoryFuzzTest {
                             BATCH.envelopes().get(0))
                     .next());
 
-    private static byte[] file() throws IOException {
+    private static byte[] file(int featureLevel) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        try (CommandFile file = new CommandFile(out, ENSEMBLE, BEFORE)) {
+        try (CommandFile file = new CommandFile(out, ENSEMBLE, BEFORE, featureLevel)) {
             file.entry(5, ByteBuffer.wrap(LogCodec.encode(BATCH)));
             file.end(AFTER);
         }
@@ -69,7 +70,7 @@ class HistoryFuzzTest {
     }
 
     static List<byte[]> seeds() throws IOException {
-        return List.of(file(), history(true), history(false));
+        return List.of(file(FeatureLevel.BASELINE), file(FeatureLevel.KNOWN), history(true), history(false));
     }
 
     @MethodSource("seeds")
@@ -81,11 +82,13 @@ class HistoryFuzzTest {
             assertThat(rejected.getMessage()).isNotNull();
         }
         ByteArrayOutputStream wrapped = new ByteArrayOutputStream();
-        wrapped.write(file(), 0, 12);
+        wrapped.write(file(FeatureLevel.BASELINE), 0, 12);
         try (ChunkOutputStream chunks = new ChunkOutputStream(wrapped, Optional.of(ENSEMBLE))) {
             chunks.write(bytes);
         }
-        assertThat(isRead(bytes) || !Arrays.equals(bytes, file())).isTrue();
+        boolean isFile =
+                Arrays.equals(bytes, file(FeatureLevel.BASELINE)) || Arrays.equals(bytes, file(FeatureLevel.KNOWN));
+        assertThat(isRead(bytes) || !isFile).isTrue();
         assertThat(isRead(wrapped.toByteArray()) || !Arrays.equals(bytes, history(false)))
                 .isTrue();
     }

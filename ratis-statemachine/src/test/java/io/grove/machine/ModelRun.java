@@ -49,7 +49,7 @@ final class ModelRun implements Gen.Run {
         }
         Applied applied = player.last();
         if (applied != null && player.state().zxid() > zxidBefore) {
-            log.add(new Batch(player.clockMs(), List.of(applied.envelope())));
+            log.add(new Batch(player.clockMs(), List.of(player.lastLogged())));
             digests.add(applied.next().digest());
             compareOutcome(applied);
             compareState();

@@ -26,6 +26,7 @@ final class ModelTest {
     private static final int STEPS = 300;
     private static final int FIXED_SEEDS = 20;
     private static final int FRESH_SEEDS = 5;
+    private static final String FALSE_CONDITION = "a create whose condition is false";
     private static final List<Class<? extends Enum<?>>> VARIANTS = List.of(
             CreateMode.class,
             Command.IfExists.class,
@@ -64,7 +65,7 @@ final class ModelTest {
      * the state machine returns.
      */
     private static Set<String> reachable() {
-        Set<String> reachable = new TreeSet<>();
+        Set<String> reachable = new TreeSet<>(Set.of(FALSE_CONDITION));
         kinds(Command.class).forEach(kind -> reachable.add(kind.getSimpleName()));
         kinds(Result.class).forEach(kind -> reachable.add(kind.getSimpleName()));
         for (Class<? extends Enum<?>> variants : VARIANTS) {
@@ -100,7 +101,11 @@ final class ModelTest {
 
     private void saw(Applied applied) {
         saw(applied.result());
-        if (!(applied.result() instanceof Result.Failure)) {
+        boolean isCreate = applied.envelope().command() instanceof Command.Create;
+        if (isCreate && applied.isFirstExecution() && applied.result() instanceof Result.Done) {
+            seen.add(FALSE_CONDITION);
+        }
+        if (!(applied.result() instanceof Result.Failure) || applied.envelope().command() instanceof Command.Rejected) {
             done(applied.envelope().command());
         }
     }

@@ -9,7 +9,7 @@ import io.grove.command.FeatureLevel;
 import io.grove.command.MoveEdit;
 import io.grove.command.MoveProgress;
 import io.grove.command.Result;
-import io.grove.command.StateFull;
+import io.grove.level2.LevelTwo;
 import io.grove.snapshot.SnapshotReader;
 import io.grove.snapshot.SnapshotWriter;
 import io.grove.tree.Acl;
@@ -103,11 +103,11 @@ class MoveTest {
     @Test
     void aStepOverTheStateSizeLimitReportsTheSetting() {
         run.apply(step(1, 1));
+        CommandEnvelope rejected = CommandEnvelope.ofEnsemble(Command.Rejected.stateFull(step(1, 2, ROOT), 1_000));
 
-        Result rejected = run.resultOf(StateFull.insteadOf(CommandEnvelope.ofEnsemble(step(1, 2, ROOT)), 1_000)
-                .command());
-
-        assertThat(StateFull.explanationOf((Result.Failure) rejected).text()).contains("state.bytes.max");
+        assertThat(List.of(rejected, LevelTwo.write(rejected)))
+                .map(logged -> run.apply(logged.command()).explanation().text())
+                .allMatch(text -> text.contains("state.bytes.max"));
     }
 
     @Test

@@ -7,8 +7,11 @@ import io.grove.command.Command;
 import io.grove.command.Command.CreateParents;
 import io.grove.command.Command.IfExists;
 import io.grove.command.CommandEnvelope;
+import io.grove.command.ErrorCode;
 import io.grove.command.Expected;
+import io.grove.command.Explanation;
 import io.grove.command.FeatureLevel;
+import io.grove.command.Result;
 import io.grove.testing.Samples;
 import io.grove.tree.Acl;
 import io.grove.tree.AclEntry;
@@ -118,8 +121,13 @@ final class RandomCommands {
             case 0 -> new Command.Linger(session(state), random.nextInt(9_000), 1 + random.nextInt(3));
             case 1 -> new Command.PublishConfig(new byte[random.nextInt(2)]);
             case 2 -> new Command.RaiseFeatureLevel(FeatureLevel.KNOWN);
-            default -> random.nextBoolean() ? new Command.Barrier() : replaceSecret(state);
+            default -> any(List.of(new Command.Barrier(), replaceSecret(state), rejected()));
         };
+    }
+
+    private Command rejected() {
+        Result.Failure failure = Result.Failure.of(any(List.of(ErrorCode.OVERLOADED, ErrorCode.UNIMPLEMENTED)), path().value());
+        return Command.Rejected.of(Command.Rejected.Cause.REQUEST, open(), failure, Explanation.of("why"));
     }
 
     private Command replaceSecret(MachineState state) {

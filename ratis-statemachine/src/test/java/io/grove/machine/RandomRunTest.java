@@ -53,7 +53,7 @@ class RandomRunTest {
 
         assertThat(outcomes)
                 .containsAll(Samples.commands().stream()
-                        .filter(command -> !isOnlyWithinMulti(command))
+                        .filter(command -> !isOnlyWithinMulti(command) && !(command instanceof Command.Rejected))
                         .map(command -> command.getClass().getSimpleName())
                         .toList());
         assertThat(outcomes)

@@ -46,6 +46,8 @@ final class RandomScript {
             "auth::cdrwa",
             "world:somebody:r",
             "");
+    private static final List<String> REJECTIONS =
+            List.of("full", "NO_AUTH denied", "TOO_LARGE", "OVERLOADED", "UNIMPLEMENTED");
     private static final List<String> WITHIN_MULTI = List.of(
             "create",
             "create",
@@ -85,6 +87,10 @@ final class RandomScript {
             "set-quota",
             "delete-tree",
             "linger",
+            "rejected",
+            "lock",
+            "lock",
+            "unlock",
             "publish-config",
             "raise-feature-level");
 
@@ -124,6 +130,9 @@ final class RandomScript {
                 "set-quota " + (gen.oneIn(2) ? pathWithQuota(gen) : path(gen) + quota(gen)) + sender(gen);
             case "publish-config" -> "publish-config \"" + gen.below(2) + "\"";
             case "raise-feature-level" -> "raise-feature-level " + (1 + gen.below(3)) + sender(gen);
+            case "rejected" -> "rejected " + path(gen) + " " + gen.oneOf(REJECTIONS) + sender(gen);
+            case "lock" -> lock(gen);
+            case "unlock" -> "delete " + pathOf(gen, "EPHEMERAL") + sender(gen);
             case "barrier" -> "barrier" + sender(gen);
             case "again" -> "barrier";
             default -> operationWithSender(gen, verb);
@@ -139,8 +148,16 @@ final class RandomScript {
                 + (gen.oneIn(3) ? " labels=app:x;zone:b" : "") + sender;
     }
 
+    /** Below level 3, the leader evaluates the condition, so the log has none. */
+    private String lock(Gen gen) {
+        long seen = Math.max(0, player.state().zxid() - gen.below(40));
+        return "create /" + gen.oneOf(NAMES) + "/lock- ephemeral sequential parents=container owner=" + session(gen)
+                + (model.featureLevel() > 2 ? " seen=" + seen : "") + sender(gen);
+    }
+
     private String close(Gen gen) {
-        return switch (gen.below(6)) {
+        return switch (gen.below(7)) {
+            case 6 -> "evict " + session(gen);
             case 0 -> "close " + session(gen) + sender(gen);
             case 1 -> "kill " + session(gen) + sender(gen);
             case 2, 3 -> "revoke " + session(gen) + sender(gen);
@@ -273,6 +290,7 @@ final class RandomScript {
         };
         String otherEpoch = gen.oneIn(20) ? " epoch=" + Math.max(0, gen.below(2) == 0 ? epoch - 1 : epoch + 1) : "";
         String acknowledged = gen.oneIn(3) ? " acknowledged=" + gen.below((int) last + 2) : "";
-        return " session=" + name + number + otherEpoch + acknowledged + gen.oneOf(CALLERS);
+        return " session=" + name + number + otherEpoch + acknowledged + gen.oneOf(CALLERS)
+                + (gen.oneIn(5) ? " zookeeper" : "");
     }
 }

@@ -11,6 +11,8 @@ import io.grove.command.Command.OpenSession;
 import io.grove.command.MoveProgress;
 import io.grove.command.Result;
 import io.grove.machine.MachineState;
+import io.grove.session.ContenderChanges;
+import io.grove.session.RecordedWrite;
 import io.grove.session.SessionTable;
 import io.grove.testing.Samples;
 import io.grove.testing.States;
@@ -123,13 +125,13 @@ final class SnapshotDamageTest {
 
     @Test
     void itemsOutOfOrderAreRejected() throws IOException {
-        SnapshotItem header = new SnapshotItem.Header(0, 0, DIGEST_OF_EMPTY, 1, MoveProgress.NONE);
+        SnapshotItem header = new SnapshotItem.Header(0, 0, DIGEST_OF_EMPTY, 1, MoveProgress.NONE, Optional.empty());
         SnapshotItem root = system(0, "", 1);
         SnapshotItem zookeeper = system(1, "zookeeper", 2);
         SnapshotItem config = znode(2, "config", Acl.WORLD_READ);
         SnapshotItem quota = znode(2, "quota", Acl.OPEN);
         SnapshotItem footer = new SnapshotItem.Footer(0, 0, 4, 0);
-        SnapshotItem write = new SnapshotItem.OfWrite(1, 1, new Result.Done());
+        SnapshotItem write = new SnapshotItem.OfWrite(1, new RecordedWrite(1, new Result.Done()));
         List<SnapshotItem> good = List.of(header, root, zookeeper, config, quota, footer);
         assertThat(read(snapshotOf(good)).digest()).isEqualTo(DIGEST_OF_EMPTY);
 
@@ -160,7 +162,7 @@ final class SnapshotDamageTest {
                 MachineState.EMPTY,
                 new Command.SetQuota(new ZnodePath("/a"), one),
                 new Command.SetQuota(new ZnodePath("/b"), one));
-        SnapshotItem header = new SnapshotItem.Header(2, 2, limited.digest(), 1, MoveProgress.NONE);
+        SnapshotItem header = new SnapshotItem.Header(2, 2, limited.digest(), 1, MoveProgress.NONE, Optional.empty());
         SnapshotItem a = new SnapshotItem.OfQuota(new ZnodePath("/a"), one);
         SnapshotItem b = new SnapshotItem.OfQuota(new ZnodePath("/b"), one);
         SnapshotItem none = new SnapshotItem.OfQuota(new ZnodePath("/c"), Quota.NONE);
@@ -188,12 +190,12 @@ final class SnapshotDamageTest {
 
     @Test
     void partsThatContradictEachOtherAreRejected() throws IOException {
-        SnapshotItem header = new SnapshotItem.Header(9, 0, 0, 1, MoveProgress.NONE);
+        SnapshotItem header = new SnapshotItem.Header(9, 0, 0, 1, MoveProgress.NONE, Optional.empty());
         SnapshotItem footer = new SnapshotItem.Footer(0, 0, 2, 0);
         SnapshotItem root = system(0, "", 1);
 
         assertRejected(
-                snapshotOf(new SnapshotItem.Header(1, 0, DIGEST_OF_EMPTY, 1, MoveProgress.NONE), root, footer),
+                snapshotOf(new SnapshotItem.Header(1, 0, DIGEST_OF_EMPTY, 1, MoveProgress.NONE, Optional.empty()), root, footer),
                 "digest of another");
         assertRejected(snapshotOf(header, root, znode(2, "a", Acl.OPEN), footer), "no parent");
         assertRejected(snapshotOf(header, root, znode(1, "a/b", Acl.OPEN), footer), "a slash in a name");
@@ -207,7 +209,7 @@ final class SnapshotDamageTest {
     @Test
     void treeWithoutTheZnodesOfTheSystemIsRejected() throws IOException {
         List<SnapshotItem> items = List.of(
-                new SnapshotItem.Header(0, 0, 0, 1, MoveProgress.NONE),
+                new SnapshotItem.Header(0, 0, 0, 1, MoveProgress.NONE, Optional.empty()),
                 system(0, "", 1),
                 system(1, "zookeeper", 1),
                 znode(2, "config", Acl.WORLD_READ),
@@ -247,7 +249,7 @@ final class SnapshotDamageTest {
 
     private static SnapshotItem session(long id) {
         return new SnapshotItem.OfSession(
-                new SessionId(id), new OpenSession(1, new byte[0], "", false), 1, 0, 0, "", false);
+                new SessionId(id), new OpenSession(1, new byte[0], "", false), 1, 0, 0, "", false, ContenderChanges.NONE);
     }
 
     @SuppressWarnings("ReferenceEquality") // Only this one item is left out.

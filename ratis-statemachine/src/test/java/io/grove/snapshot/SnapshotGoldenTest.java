@@ -7,21 +7,29 @@ import io.grove.access.AccessEdit;
 import io.grove.access.PathMode;
 import io.grove.codec.NewerVersionException;
 import io.grove.command.Command;
+import io.grove.command.CommandEnvelope;
 import io.grove.command.FeatureLevel;
 import io.grove.command.MoveEdit;
 import io.grove.command.MoveProgress;
+import io.grove.command.WriteOrigin;
+import io.grove.machine.CoordinationMachine;
 import io.grove.machine.MachineState;
 import io.grove.testing.Goldens;
 import io.grove.testing.Samples;
 import io.grove.testing.States;
 import io.grove.tree.Acl;
+import io.grove.tree.Caller;
+import io.grove.tree.CreateMode;
 import io.grove.tree.SessionId;
 import io.grove.tree.SystemPaths;
 import io.grove.tree.ZnodePath;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -51,10 +59,36 @@ final class SnapshotGoldenTest {
 
         Goldens.assertDescribes("snapshot-v1-feature-level", States.text(state));
         assertThat(state.featureLevel()).isEqualTo(3);
-        assertThat(state.digest()).isEqualTo(raised.digest());
+        assertThat(state.digest()).isEqualTo(6200550594049589950L);
         assertThatThrownBy(() -> SnapshotReader.read(new ByteArrayInputStream(golden), 2))
                 .isInstanceOf(NewerVersionException.class)
                 .hasMessageContaining("feature level 3, but this version supports levels only up to 2");
+    }
+
+    @Test
+    void theFieldsOfLevelThreeAreRead() throws IOException {
+        SessionId session = new SessionId(2);
+        MachineState locked = States.after(
+                MachineState.EMPTY,
+                new Command.RaiseFeatureLevel(FeatureLevel.PLAIN_LOG),
+                new Command.OpenSession(4_000, new byte[32], "api", false),
+                new Command.Create("/lock-", null, CreateMode.EPHEMERAL_SEQUENTIAL, session));
+        Command rejected = Command.Rejected.stateFull(States.create("/large", null), 1_000);
+        WriteOrigin origin = new WriteOrigin(WriteOrigin.Route.WRITE_CALL, "m1", -2);
+        CommandEnvelope write = new CommandEnvelope(session, 1, 1, 0, Caller.ANONYMOUS, rejected, origin);
+        MachineState expected = CoordinationMachine.apply(locked, 9, write).next();
+        UUID ensemble = new UUID(1, 2);
+        ByteArrayOutputStream backup = new ByteArrayOutputStream();
+        SnapshotWriter.write(expected, Optional.of(ensemble), backup);
+        Goldens.writeIfMissing("snapshot-v1-level-3", backup.toByteArray(), States.text(expected));
+
+        byte[] golden = Goldens.bytes("snapshot-v1-level-3");
+        MachineState state = SnapshotReader.read(new ByteArrayInputStream(golden));
+
+        Goldens.assertDescribes("snapshot-v1-level-3", States.text(state));
+        States.assertSame(expected, state);
+        assertThat(SnapshotOrigin.header(new ByteArrayInputStream(golden)).ensemble())
+                .contains(ensemble);
     }
 
     @Test

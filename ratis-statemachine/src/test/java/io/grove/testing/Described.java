@@ -1,6 +1,8 @@
 package io.grove.testing;
 
 import io.grove.access.MoveState;
+import io.grove.command.Explanation;
+import io.grove.command.WriteOrigin;
 import io.grove.tree.FirstNumbers;
 import io.grove.tree.SessionId;
 import io.grove.tree.ZnodePath;
@@ -8,6 +10,7 @@ import java.lang.reflect.RecordComponent;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** Writes records out as indented text, byte arrays as hexadecimal: equal texts mean equal contents. */
@@ -42,7 +45,7 @@ public final class Described {
             text.append(part.getClass().getSimpleName()).append('\n');
             for (RecordComponent component : part.getClass().getRecordComponents()) {
                 Object field = component(part, component);
-                if (FirstNumbers.NONE.equals(field) || MoveState.NONE.equals(field)) {
+                if (isLaterDefault(component.getName(), field)) {
                     continue; // Earlier golden files lack this field, so its default is omitted.
                 }
                 text.append(indent).append(component.getName()).append(": ");
@@ -51,6 +54,17 @@ public final class Described {
         } else {
             text.append(value).append('\n');
         }
+    }
+
+    private static boolean isLaterDefault(String name, @Nullable Object field) {
+        return switch (name) {
+            case "seenZxid" -> OptionalLong.empty().equals(field);
+            case "checksum" -> Integer.valueOf(0).equals(field);
+            default ->
+                field != null
+                        && List.of(FirstNumbers.NONE, MoveState.NONE, WriteOrigin.NONE, Explanation.NONE)
+                                .contains(field);
+        };
     }
 
     private static @Nullable Object component(Record part, RecordComponent component) {

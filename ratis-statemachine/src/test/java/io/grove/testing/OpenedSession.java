@@ -13,7 +13,29 @@ final class OpenedSession {
     long lastNumber;
     final Map<Long, ReferenceModel.Outcome> outcomes = new HashMap<>();
 
+    /** The last change of its contenders in each queue that it has entered by a unary call, and in any other. */
+    private final Map<String, Long> queues = new HashMap<>();
+
+    private long otherQueues;
+
     OpenedSession(Command.OpenSession terms) {
         this.terms = terms;
+    }
+
+    long lastChange(String queue) {
+        return queues.getOrDefault(queue, otherQueues);
+    }
+
+    void contenderChanged(String queue, long zxid, boolean isCreated, boolean isUnary) {
+        if (isCreated ? isUnary : queues.containsKey(queue)) {
+            queues.put(queue, zxid);
+        } else if (!isCreated) {
+            otherQueues = zxid;
+        }
+    }
+
+    void forgetQueues(long zxid) {
+        queues.clear();
+        otherQueues = zxid;
     }
 }

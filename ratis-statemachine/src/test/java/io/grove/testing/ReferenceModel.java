@@ -14,6 +14,7 @@ import io.grove.command.ErrorCode;
 import io.grove.command.Expected;
 import io.grove.command.Result;
 import io.grove.command.Result.CreateOutcome;
+import io.grove.command.WriteOrigin;
 import io.grove.tree.Acl;
 import io.grove.tree.Caller;
 import io.grove.tree.ChildFilter;
@@ -72,6 +73,7 @@ public final class ReferenceModel {
     private long timeMs;
     private long bytesRead;
     private Caller caller = Caller.ANONYMOUS;
+    private boolean isOfZooKeeper;
     private List<Change> changes = new ArrayList<>();
 
     /** Starts with the system znodes alone. */
@@ -93,8 +95,9 @@ public final class ReferenceModel {
         timeMs = Math.max(timeMs, batchTimeMs);
         changes = new ArrayList<>();
         caller = envelope.caller();
+        isOfZooKeeper = envelope.origin().route() == WriteOrigin.Route.ZOOKEEPER;
         if (envelope.sessionId().isNone()) {
-            return new Outcome(zxid, attempt(envelope.command()), changes);
+            return new Outcome(zxid, attempt(envelope), changes);
         }
         OpenedSession session = sessions.get(envelope.sessionId());
         if (session == null || session.isRevoked) {
@@ -112,10 +115,13 @@ public final class ReferenceModel {
         if (envelope.writeNumber() > session.lastNumber + 1) {
             return rejected(ErrorCode.WRITE_OUT_OF_ORDER);
         }
-        Outcome outcome = new Outcome(zxid, attempt(envelope.command()), changes);
+        Outcome outcome = new Outcome(zxid, attempt(envelope), changes);
         session.lastNumber++;
         session.outcomes.put(session.lastNumber, outcome);
         session.outcomes.keySet().removeIf(number -> number <= envelope.acknowledged() && number < session.lastNumber);
+        if (isOfZooKeeper && featureLevel > 2) {
+            session.outcomes.clear();
+        }
         return outcome;
     }
 
@@ -123,10 +129,28 @@ public final class ReferenceModel {
         return new Outcome(zxid, Result.Failure.of(code, ""), List.of());
     }
 
+    private Result attempt(CommandEnvelope envelope) {
+        TreeMap<String, Node> before = new TreeMap<>(nodes);
+        Result result = attempt(envelope.command());
+        for (Change change : changes) {
+            String path = change.path().value();
+            Node node = change instanceof Change.NodeCreated ? nodes.get(path) : before.get(path);
+            OpenedSession owner = node == null ? null : sessions.get(node.stat().ephemeralOwner());
+            if (owner != null && path.matches(".*/lock-\\d{10}") && !(change instanceof Change.DataChanged)) {
+                boolean isUnary = !node.stat().ephemeralOwner().equals(envelope.sessionId());
+                owner.contenderChanged(parent(path), zxid, change instanceof Change.NodeCreated, isUnary);
+            }
+        }
+        return result;
+    }
+
     private Result attempt(Command command) {
         TreeMap<String, Node> before = new TreeMap<>(nodes);
         bytesRead = 0;
         int index = -1;
+        if (command instanceof Command.Rejected rejected) {
+            return new Result.Failure(rejected.code(), "", rejected.failedOperation());
+        }
         try {
             if (!(command instanceof Command.Multi multi)) {
                 return perform(command);
@@ -175,6 +199,9 @@ public final class ReferenceModel {
             return reap(reap);
         } else if (command instanceof Command.RaiseFeatureLevel raise) {
             require(may(Permission.ADMIN, "/zookeeper"), ErrorCode.NO_AUTH, "");
+            if (featureLevel < 3 && raise.level() >= 3) {
+                sessions.values().forEach(session -> session.forgetQueues(session.terms.internal() ? 0 : zxid));
+            }
             featureLevel = Math.max(featureLevel, raise.level());
         } else if (command instanceof Command.PublishConfig config
                 && !Arrays.equals(node("/zookeeper/config").data(), config.data())) {
@@ -253,6 +280,10 @@ public final class ReferenceModel {
             throw new Rejected(ErrorCode.INVALID_ACL, named);
         }
         String parent = parent(named);
+        if (create.seenZxid().isPresent()
+                && create.seenZxid().getAsLong() < open(create.owner()).lastChange(parent)) {
+            return new Result.Done();
+        }
         if (create.parents() != CreateParents.NO) {
             require(isValid(parent), ErrorCode.BAD_ARGUMENTS, named);
             createMissing(parent, acl, create);
@@ -296,6 +327,9 @@ public final class ReferenceModel {
     private Result createExisting(Command.Create create) throws Rejected {
         String path = create.path();
         require(create.ifExists() != IfExists.FAIL, ErrorCode.NODE_EXISTS, path);
+        SessionId owner = node(path).stat().ephemeralOwner();
+        boolean isForeign = create.mode().isEphemeral() && !owner.isNone() && !owner.equals(create.owner());
+        require(!isForeign || featureLevel < 3, ErrorCode.NODE_EXISTS, path);
         if (create.ifExists() == IfExists.KEEP) {
             require(may(Permission.READ, path), ErrorCode.NO_AUTH, path);
             return new Result.Created(path, node(path).stat(), CreateOutcome.KEPT);
@@ -422,7 +456,9 @@ public final class ReferenceModel {
     private Result close(Command.CloseSession close) throws Rejected {
         boolean respectsLease = close.reason() == Command.CloseReason.REVOKED;
         require(!respectsLease || featureLevel > 2, ErrorCode.BAD_ARGUMENTS, "");
-        boolean isKill = respectsLease || close.reason() == Command.CloseReason.KILLED;
+        boolean isEviction = close.reason() == Command.CloseReason.EVICTED;
+        require(!isEviction || featureLevel < 3 || owned(close.sessionId()).isEmpty(), ErrorCode.NOT_EMPTY, "");
+        boolean isKill = respectsLease || isEviction || close.reason() == Command.CloseReason.KILLED;
         require(!isKill || may(Permission.ADMIN, "/zookeeper"), ErrorCode.NO_AUTH, "");
         OpenedSession session = open(close.sessionId());
         require(!isKill || !session.terms.internal(), ErrorCode.SESSION_EXPIRED, "");
@@ -516,7 +552,7 @@ public final class ReferenceModel {
 
     /** Whether setting a container's data or ACL makes it persistent. */
     private boolean persists() {
-        return featureLevel > 2 && !caller.identities().contains(Caller.ZOOKEEPER_PROTOCOL);
+        return featureLevel > 2 && !isOfZooKeeper;
     }
 
     private Stat write(String path, byte @Nullable [] data, boolean persists) {

@@ -36,10 +36,12 @@ import io.grove.command.Command.SetQuota;
 import io.grove.command.CommandEnvelope;
 import io.grove.command.ErrorCode;
 import io.grove.command.Expected;
+import io.grove.command.Explanation;
 import io.grove.command.MoveEdit;
 import io.grove.command.MoveProgress;
 import io.grove.command.Result;
 import io.grove.command.TenantStep;
+import io.grove.command.WriteOrigin;
 import io.grove.tree.Acl;
 import io.grove.tree.AclEntry;
 import io.grove.tree.Caller;
@@ -56,6 +58,7 @@ import io.grove.tree.Ttl;
 import io.grove.tree.ZnodePath;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -164,6 +167,12 @@ public final class Samples {
                         new MoveState(MoveState.Phase.LEFT, 7, "other", 4_000)))),
                 moveEdits()));
         commands.add(new Barrier());
+        commands.add(new Command.Create("/l/lock-", null, CreateMode.EPHEMERAL_SEQUENTIAL, SESSION)
+                .withSeenZxid(OptionalLong.of(0)));
+        for (Command.Rejected.Cause cause : Command.Rejected.Cause.values()) {
+            Explanation why = Explanation.of("why").with("limit", 7);
+            commands.add(new Command.Rejected(cause, "Multi", "/a", SESSION, ErrorCode.OVERLOADED, 0, why));
+        }
         return List.copyOf(commands);
     }
 
@@ -277,6 +286,10 @@ public final class Samples {
                 Caller.ANONYMOUS,
                 new Barrier()));
         envelopes.add(new CommandEnvelope(new SessionId(1), -1, -1, -1, Caller.ANONYMOUS, new Barrier()));
+        for (WriteOrigin.Route route : EnumSet.complementOf(EnumSet.of(WriteOrigin.Route.MEMBER))) {
+            Command set = new Command.SetData(ZnodePath.ROOT, null, Expected.ANY);
+            envelopes.add(new CommandEnvelope(SESSION, 2, 41, 40, Caller.ENSEMBLE, set, new WriteOrigin(route, "m1", -2)));
+        }
         return List.copyOf(envelopes);
     }
 

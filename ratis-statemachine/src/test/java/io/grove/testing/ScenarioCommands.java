@@ -4,7 +4,10 @@ import io.grove.command.Command;
 import io.grove.command.Command.CloseReason;
 import io.grove.command.Command.CreateParents;
 import io.grove.command.Command.IfExists;
+import io.grove.command.ErrorCode;
 import io.grove.command.Expected;
+import io.grove.command.Explanation;
+import io.grove.command.Result;
 import io.grove.machine.MachineState;
 import io.grove.session.Session;
 import io.grove.tree.Acl;
@@ -48,6 +51,8 @@ final class ScenarioCommands {
             case "close" -> new Command.CloseSession(session(line.word(1)), CloseReason.CLIENT, 0);
             case "kill" -> new Command.CloseSession(session(line.word(1)), CloseReason.KILLED, 0);
             case "revoke" -> new Command.CloseSession(session(line.word(1)), CloseReason.REVOKED, 0);
+            case "evict" -> new Command.CloseSession(session(line.word(1)), CloseReason.EVICTED, 0);
+            case "rejected" -> rejected(line);
             case "expire" ->
                 new Command.CloseSession(session(line.word(1)), CloseReason.EXPIRED, expectedEpoch(line, state));
             case "linger" ->
@@ -73,6 +78,17 @@ final class ScenarioCommands {
             operations.addAll(Collections.nCopies(times, operation(operation, line)));
         }
         return new Command.Multi(operations);
+    }
+
+    private static Command rejected(ScenarioLine line) {
+        Command write = new Command.SetData(path(line), null, Expected.ANY);
+        String error = line.word(2);
+        if (error.equals("full")) {
+            return Command.Rejected.stateFull(write, 1_000);
+        }
+        Command.Rejected.Cause cause = line.has("denied") ? Command.Rejected.Cause.DENIAL : Command.Rejected.Cause.REQUEST;
+        return Command.Rejected.of(
+                cause, write, Result.Failure.of(ErrorCode.valueOf(error), write.target()), Explanation.of("why"));
     }
 
     private static Command open(ScenarioLine line) {
@@ -128,7 +144,8 @@ final class ScenarioCommands {
                         .toUpperCase(Locale.ROOT)),
                 new FirstNumbers(
                         Long.parseLong(Objects.requireNonNullElse(line.setting("first-version"), "0")),
-                        Long.parseLong(Objects.requireNonNullElse(line.setting("first-sequence"), "0"))));
+                        Long.parseLong(Objects.requireNonNullElse(line.setting("first-sequence"), "0"))),
+                line.number("seen"));
     }
 
     private static CreateMode mode(ScenarioLine line) {

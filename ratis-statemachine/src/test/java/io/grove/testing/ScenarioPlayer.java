@@ -5,6 +5,8 @@ import io.grove.command.Batch;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.command.Result;
+import io.grove.command.WriteOrigin;
+import io.grove.level2.LevelTwo;
 import io.grove.machine.Applied;
 import io.grove.machine.CoordinationMachine;
 import io.grove.machine.Invariants;
@@ -40,6 +42,7 @@ public final class ScenarioPlayer {
     private final List<CommandEnvelope> sent = new ArrayList<>();
     private MachineState state = MachineState.EMPTY;
     private @Nullable Applied last;
+    private @Nullable CommandEnvelope lastLogged;
     private long clockMs;
 
     /**
@@ -81,6 +84,11 @@ public final class ScenarioPlayer {
         return last;
     }
 
+    /** The last applied command in the form of its feature level; null before the first. */
+    public @Nullable CommandEnvelope lastLogged() {
+        return lastLogged;
+    }
+
     /** The simulated leader's current time. */
     public long clockMs() {
         return clockMs;
@@ -111,7 +119,8 @@ public final class ScenarioPlayer {
                         line.number("number").orElse(next),
                         line.number("acknowledged").orElse(0),
                         caller(line, Caller.ANONYMOUS),
-                        command),
+                        command,
+                        line.has("zookeeper") ? new WriteOrigin(WriteOrigin.Route.ZOOKEEPER, "m1", 0) : WriteOrigin.NONE),
                 line);
     }
 
@@ -134,7 +143,8 @@ public final class ScenarioPlayer {
         MachineState before = state;
         sent.add(envelope);
         Applied applied = null;
-        for (CommandEnvelope logged : throughLog(envelope)) {
+        lastLogged = LevelTwo.appliesAt(state.featureLevel()) ? LevelTwo.write(envelope) : envelope;
+        for (CommandEnvelope logged : throughLog(lastLogged)) {
             applied = CoordinationMachine.apply(before, clockMs, logged);
         }
         Objects.requireNonNull(applied);

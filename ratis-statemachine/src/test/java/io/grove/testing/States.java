@@ -152,6 +152,9 @@ public final class States {
                 RecordedWrite write = session.window().find(number);
                 text.append(number).append(' ').append(Described.text(write));
             }
+            if (session.contenders().isReplicated()) {
+                text.append(Described.text(session.contenders()));
+            }
             text.append(state.sessions().ephemerals(session.id())).append('\n');
         }
         state.tree()

@@ -4,10 +4,10 @@ import io.grove.collection.PersistentSortedMap;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.command.Result;
+import io.grove.command.WriteOrigin;
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
 import io.grove.server.state.AppliedObserver;
-import io.grove.server.write.WriteOrigin;
 import io.grove.server.write.WritePath;
 import io.grove.session.Session;
 import io.grove.tree.SessionId;
@@ -21,9 +21,10 @@ import org.jspecify.annotations.Nullable;
  * Audits the applied commands that clients sent to this member, and the ensemble's own commands. A change is therefore
  * recorded even if its client disconnects before the response, and only once, however often it was sent.
  *
- * <p><b>The log names one member for each command</b>, so members need not agree on anything else. A numbered write
- * names it in its {@link WriteOrigin}. A member's internal sessions carry its other unary writes, and the commands that
- * open and attach client sessions. All other writes belong to the member through which their session attached.
+ * <p><b>The log names one member for each command</b>, so members need not agree on anything else. A write in a
+ * client's session names it in its {@link WriteOrigin}. A member's internal sessions carry its other unary writes, and the
+ * commands that open and attach client sessions. A write without an origin, as on a stream below feature level 3,
+ * belongs to the member through which its session attached.
  *
  * <p><b>A restarted member continues where its audit files end</b> ({@link AuditProgress}). While it replays the log
  * and catches up, it records the writes that its previous process had proposed but not applied, or applied but not
@@ -78,7 +79,7 @@ public final class AuditedChanges implements AppliedObserver {
         }
         proposed.add(write);
         // Only a stream proposes such a write. Its attach is unknown here if a snapshot has skipped it.
-        if (!isAttachedHere(write) && !isOwn.test(write.sessionId()) && WriteOrigin.of(write) == null) {
+        if (!isAttachedHere(write) && !isOwn.test(write.sessionId()) && write.origin().route() != WriteOrigin.Route.WRITE_CALL) {
             attachedHere = attachedHere.plus(write.sessionId(), write.attachEpoch());
         }
     }
@@ -118,10 +119,8 @@ public final class AuditedChanges implements AppliedObserver {
         if (sender.isInternal()) {
             return internalNames.contains(sender.clientName());
         }
-        // A numbered write that an earlier version has proposed has no origin, and that member expects the session's
-        // opener to record it.
-        WriteOrigin origin = WriteOrigin.of(envelope);
-        return origin == null ? isAttachedHere(envelope) : origin.member().equals(member);
+        String proposer = envelope.origin().member();
+        return proposer.isEmpty() ? isAttachedHere(envelope) : proposer.equals(member);
     }
 
     private boolean isAttachedHere(CommandEnvelope envelope) {

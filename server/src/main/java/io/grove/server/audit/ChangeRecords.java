@@ -5,13 +5,10 @@ import io.grove.command.Change;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.command.ErrorCode;
-import io.grove.command.Explanation;
 import io.grove.command.MoveProgress;
 import io.grove.command.Result;
-import io.grove.command.StateFull;
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
-import io.grove.machine.StandIn;
 import io.grove.server.audit.AuditRecord.Client;
 import io.grove.server.request.Operation;
 import io.grove.session.Session;
@@ -65,7 +62,9 @@ public record ChangeRecords(String member) {
         if (applied.result() instanceof Result.Failure failure) {
             // The ensemble's own failed commands are not recorded: a failed expiry, for example, only means that a
             // client returned just in time.
-            return client.isService() ? List.of() : List.of(rejected(applied, client, failure));
+            return client.isService() || !isFailureRecorded(command)
+                    ? List.of()
+                    : List.of(rejected(applied, client, failure));
         }
         String operation = operation(applied.envelope());
         return switch (command) {
@@ -109,7 +108,7 @@ public record ChangeRecords(String member) {
             case Command.Reap reap -> withChangedPaths(applied, client, operation, detail(before, reap));
             case Command.Check _, Command.CheckNotExists _, Command.ReadStat _, Command.ReadData _ -> List.of();
             case Command.ReadChildren _, Command.JoinTenant _, Command.Barrier _ -> List.of();
-            case Command.ReplaceSessionSecret _ -> List.of();
+            case Command.ReplaceSessionSecret _, Command.Rejected _ -> List.of();
         };
     }
 
@@ -200,7 +199,7 @@ public record ChangeRecords(String member) {
         if (command instanceof Command.CloseSession close) {
             return switch (close.reason()) {
                 case CLIENT -> Operation.CLOSE_SESSION.label();
-                case KILLED, REVOKED -> Operation.KILL_SESSION.label();
+                case KILLED, REVOKED, EVICTED -> Operation.KILL_SESSION.label();
                 case EXPIRED -> AuditRecord.EXPIRE_SESSION;
             };
         }
@@ -222,7 +221,7 @@ public record ChangeRecords(String member) {
             return "";
         }
         Session session = before.sessions().find(close.sessionId());
-        return (close.isEviction() ? "evicted session " : "session ")
+        return (close.reason() == Command.CloseReason.EVICTED ? "evicted session " : "session ")
                 + close.sessionId()
                 + (session == null ? "" : " of " + session.clientName());
     }
@@ -263,6 +262,7 @@ public record ChangeRecords(String member) {
             case Command.Linger linger -> linger.sessionId();
             case Command.CloseSession close -> close.isKill() ? SessionId.NONE : close.sessionId();
             case Command.Create create -> create.owner().isNone() ? sender : create.owner();
+            case Command.Rejected rejected -> rejected.owner().isNone() ? sender : rejected.owner();
             case Command.Delete _, Command.DeleteTree _, Command.SetData _, Command.Add _, Command.SetAcl _ -> sender;
             case Command.SetQuota _, Command.Multi _, Command.Check _, Command.CheckNotExists _ -> sender;
             case Command.ReadStat _, Command.ReadData _, Command.ReadChildren _, Command.OpenSession _ -> sender;
@@ -271,38 +271,31 @@ public record ChangeRecords(String member) {
         };
     }
 
+    /** Malformed and throttled requests are not recorded, nor is an eviction that has spared its session. */
+    private static boolean isFailureRecorded(Command command) {
+        return switch (command) {
+            case Command.Rejected rejected -> rejected.cause() != Command.Rejected.Cause.REQUEST;
+            case Command.CloseSession close -> close.reason() != Command.CloseReason.EVICTED;
+            default -> true;
+        };
+    }
+
     private AuditRecord rejected(Applied applied, Client client, Result.Failure failure) {
         Command command = applied.envelope().command();
-        StateFull.Rejected write = StateFull.rejectedBy(command);
-        Explanation full = StateFull.explanationOf(failure);
-        if (write != null && full != null) {
-            String operation = Operation.ofCommand(write.kind()).label();
-            return rejected(applied, client, operation, write.target(), ErrorCode.QUOTA_EXCEEDED, full.text());
-        }
-        StandIn standIn = StandIn.at(command.target());
-        if (standIn != null) {
-            String operation = Operation.ofCommand(standIn.kind()).label();
-            Result.Failure original = standIn.failure();
-            return rejected(applied, client, operation, original.path(), original.code(), standIn.why());
-        }
-        String path = failure.path().isEmpty() ? command.target() : failure.path();
+        String target = command instanceof Command.Rejected rejected ? rejected.path() : command.target();
+        String path = failure.path().isEmpty() ? target : failure.path();
         // The explanation of a rejected ACL is omitted, because it lists the entries, including password hashes.
         String why = failure.code() == ErrorCode.INVALID_ACL
                 ? ""
                 : applied.explanation().text();
-        return rejected(applied, client, operation(applied.envelope()), path, failure.code(), why);
-    }
-
-    private AuditRecord rejected(
-            Applied applied, Client client, String operation, String path, ErrorCode code, String why) {
         return new AuditRecord(
                 applied.next().timeMs(),
                 applied.next().zxid(),
                 member,
                 client,
-                operation,
+                operation(applied.envelope()),
                 path.isEmpty() ? List.of() : List.of(path),
-                code.name(),
+                failure.code().name(),
                 why);
     }
 

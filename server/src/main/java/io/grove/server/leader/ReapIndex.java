@@ -109,7 +109,7 @@ final class ReapIndex {
             case Command.SetQuota _, Command.Check _, Command.CheckNotExists _, Command.ReadStat _ -> false;
             case Command.ReadData _, Command.ReadChildren _, Command.OpenSession _, Command.AttachSession _ -> false;
             case Command.CloseSession _, Command.Linger _, Command.JoinTenant _, Command.Reap _ -> false;
-            case Command.ReplaceSessionSecret _ -> false;
+            case Command.ReplaceSessionSecret _, Command.Rejected _ -> false;
             case Command.PublishConfig _, Command.RaiseFeatureLevel _, Command.ChangeAccess _, Command.Move _ -> false;
             case Command.Barrier _ -> false;
         };

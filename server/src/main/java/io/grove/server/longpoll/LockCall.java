@@ -13,8 +13,7 @@ import io.grove.server.request.Request;
 import io.grove.server.session.OutboundFrame;
 import io.grove.server.time.Ticker;
 import io.grove.server.watch.Watch;
-import io.grove.server.write.ContenderCreates;
-import io.grove.server.write.ContenderDeletions;
+import io.grove.session.ContenderChanges;
 import io.grove.tree.Acl;
 import io.grove.tree.Permission;
 import io.grove.tree.SessionId;
@@ -30,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One {@code Lock} call: finds or creates the session's contender, and waits until it holds the lock. All state is in
- * the tree, so a repeated call continues at any member. {@link ContenderCreates} rules out a second contender,
- * and {@link ContenderDeletions} a new one after the first was deleted.
+ * the tree, so a repeated call continues at any member. The session's {@link ContenderChanges} rule out a second
+ * contender, and a new one after the first was deleted.
  */
 public final class LockCall extends WaitingCall {
     /**
@@ -113,7 +112,7 @@ public final class LockCall extends WaitingCall {
                 return Reply.Rejection.badArguments(
                         "after_zxid is " + afterZxid + ", but the ensemble has only reached zxid " + state.zxid());
             }
-            if (context.core().latestContenderDeletion(claim.session().sessionId(), claim.queue()) > afterZxid) {
+            if (state.sessions().latestContenderChange(claim.session().sessionId(), claim.queue()) > afterZxid) {
                 return gone(state, "may have been deleted after zxid " + afterZxid + "; no new one was added");
             }
         }
@@ -135,7 +134,7 @@ public final class LockCall extends WaitingCall {
     }
 
     private void create(MachineState seen) {
-        Command creation = ContenderCreates.conditional(claim.creation(), seen.zxid());
+        Command creation = claim.creation().withSeenZxid(OptionalLong.of(seen.zxid()));
         then(context.submit(new Request.Write(creation, claim.session())), response -> {
             if (response.reply() instanceof Reply.Rejection) {
                 // Keeping the write's zxid shows that the log has a denial, which is then not audited again.

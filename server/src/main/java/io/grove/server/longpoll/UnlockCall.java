@@ -58,7 +58,7 @@ public final class UnlockCall {
      */
     private boolean isMeant(OwnContender elsewhere) {
         return elsewhere.path().equals(queue)
-                || context.core().latestContenderDeletion(session.sessionId(), queue) < token;
+                || context.core().state().sessions().latestContenderChange(session.sessionId(), queue) < token;
     }
 
     private CompletableFuture<ServerResponse> delete(OwnContender contender) {

@@ -32,12 +32,10 @@ import io.grove.server.time.ScheduledTask;
 import io.grove.server.watch.ChangeHistory;
 import io.grove.server.watch.WatchTable;
 import io.grove.server.write.BurstThrottle;
-import io.grove.server.write.ContenderDeletions;
 import io.grove.server.write.PeerInbox;
 import io.grove.server.write.StateLimit;
 import io.grove.server.write.WritePath;
 import io.grove.tree.SessionId;
-import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +64,6 @@ public final class MemberCore {
     private final Confirmations confirmations;
     private final RequestPipeline pipeline;
     private final PeerInbox inbox;
-    private final ContenderDeletions contenderDeletions = new ContenderDeletions();
 
     // Guarded by the state lock.
     private final List<ScheduledTask> timers = new ArrayList<>();
@@ -128,7 +125,6 @@ public final class MemberCore {
         // The throttle comes first, because it asks whether a numbered write is still pending here.
         state.observe(pipeline.throttle());
         state.observe(writes.numbered());
-        state.observe(contenderDeletions);
         state.observe(sessions.slots());
         state.observe(pipeline.revocations());
         state.observe(new BurstThrottle(state, pipeline.outboxes().backlogs(), writes.forwarder(), ports.scheduler()));
@@ -262,11 +258,6 @@ public final class MemberCore {
     /** The state after the last applied command. Lock-free. */
     public MachineState state() {
         return state.current();
-    }
-
-    /** See {@link ContenderDeletions#latest}. The result covers every state that {@link #state} has returned. */
-    public long latestContenderDeletion(SessionId session, ZnodePath queue) {
-        return state.computeLocked(() -> contenderDeletions.latest(session, queue));
     }
 
     /** The guard that all ports use to check passwords. */

@@ -128,7 +128,7 @@ final class RequestRules {
             case Command.ReadStat _, Command.ReadData _, Command.ReadChildren _ -> checkPath(command.target());
             case Command.OpenSession _, Command.AttachSession _, Command.CloseSession _ -> notOfClients(command);
             case Command.Linger _, Command.JoinTenant _, Command.Reap _ -> notOfClients(command);
-            case Command.ReplaceSessionSecret _ -> notOfClients(command);
+            case Command.ReplaceSessionSecret _, Command.Rejected _ -> notOfClients(command);
             case Command.PublishConfig _, Command.RaiseFeatureLevel _, Command.ChangeAccess _ -> notOfClients(command);
             case Command.Move _, Command.MoveTenant _, Command.Barrier _ -> notOfClients(command);
         };
@@ -269,16 +269,6 @@ final class RequestRules {
     }
 
     private static Command.Create owned(Command.Create create, SessionId owner) {
-        SessionId actual = create.mode().isEphemeral() ? owner : SessionId.NONE;
-        return new Command.Create(
-                create.path(),
-                create.data(),
-                create.mode(),
-                actual,
-                create.ttlMs(),
-                create.acl(),
-                create.ifExists(),
-                create.parents(),
-                create.first());
+        return create.withOwner(create.mode().isEphemeral() ? owner : SessionId.NONE);
     }
 }

@@ -88,7 +88,7 @@ final class SessionEviction {
             check();
         };
         for (SessionId victim : victims) {
-            Command close = new Command.CloseSession(victim, Command.CloseReason.KILLED, 1);
+            Command close = new Command.CloseSession(victim, Command.CloseReason.EVICTED, 0);
             var write = new InternalSession.Write(Caller.ENSEMBLE, close, applied -> done.run(), done);
             state.locked(() -> internal.submit(write));
         }

@@ -10,6 +10,7 @@ import io.grove.server.request.ServerResponse;
 import io.grove.server.session.SessionConnection;
 import io.grove.server.state.LocalState;
 import io.grove.server.tenant.Bill;
+import io.grove.server.write.ClientWrite;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,9 +44,9 @@ final class StreamRequests {
      * A write that found no capacity. It is resubmitted repeatedly, but its cost for the tenants' rate limits is
      * computed only once.
      */
-    private @Nullable Unaccepted unaccepted;
+    private @Nullable BilledWrite unaccepted;
 
-    private record Unaccepted(CheckedRequest write, Bill bill) {}
+    private record BilledWrite(CheckedRequest request, ClientWrite write, Bill bill) {}
 
     StreamRequests(
             LocalState state,
@@ -94,42 +95,57 @@ final class StreamRequests {
             rejection = identity.rejectionOfWrite(write);
         }
         boolean isWrite = writeNumber != 0 || request instanceof Request.Write;
-        if (isWrite && rejection == null && !(request instanceof Request.Write)) {
-            rejection = Reply.Rejection.badArguments("only writes have a write_number");
-        }
         isResuming &= request instanceof Request.AddWatch add
                 ? add.fromZxid().isPresent()
                 : request.target().isEmpty() && !isWrite;
-        Bill bill = tenant.unlessApplied(
-                writeNumber, bill(checked, isWrite && rejection != null ? StreamWrites.REJECTED : request));
+        if (isWrite) {
+            return submitWrite(xid, writeNumber, checked, rejection);
+        }
+        Bill bill = isResuming && request instanceof Request.AddWatch add
+                ? tenant.billOfResumed(add.watch())
+                : tenant.bill(request);
         Reply.Rejection joinRejection = rejection == null ? tenant.join(request, bill) : null;
         if (joinRejection != null && !connection.kind().repeatsRequests()) {
             return joinRejection;
         }
-        Reply.Rejection actual = joinRejection == null ? rejection : joinRejection;
-        if (!isWrite) {
-            return submitOther(xid, checked, bill, actual);
+        return submitOther(xid, checked, bill, joinRejection == null ? rejection : joinRejection);
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private Reply.@Nullable Rejection submitWrite(
+            long xid, long writeNumber, CheckedRequest checked, Reply.@Nullable Rejection rejection) {
+        BilledWrite billed = unaccepted != null && unaccepted.request() == checked
+                ? unaccepted
+                : billed(writeNumber, checked, rejection);
+        ClientWrite write = billed.write();
+        Reply.Rejection joinRejection = write.isRejected() ? null : tenant.join(checked.request(), billed.bill());
+        if (joinRejection != null) {
+            if (!connection.kind().repeatsRequests()) {
+                return joinRejection;
+            }
+            write.reject(joinRejection);
         }
         Reply.Rejection noCapacity = state.computeLocked(() -> {
             Reply.Rejection overload =
-                    writes.write(xid, writeNumber, checked, bill, actual, order, reads.backpressure());
+                    writes.write(xid, writeNumber, write, checked, billed.bill(), order, reads.backpressure());
             if (overload == null) {
                 reads.backpressure().written(checked.weight());
             }
             return overload;
         });
-        unaccepted = noCapacity == null ? null : new Unaccepted(checked, bill);
+        unaccepted = noCapacity == null ? null : billed;
         return noCapacity;
     }
 
-    @SuppressWarnings("ReferenceEquality")
-    private Bill bill(CheckedRequest checked, Request billed) {
-        if (unaccepted != null && unaccepted.write() == checked) {
-            return unaccepted.bill();
+    private BilledWrite billed(long writeNumber, CheckedRequest checked, Reply.@Nullable Rejection rejection) {
+        ClientWrite write = writes.writeOf(checked.request());
+        if (rejection != null) {
+            write.reject(rejection);
+        } else if (!(checked.request() instanceof Request.Write)) {
+            write.reject(Reply.Rejection.badArguments("only writes have a write_number"));
         }
-        return isResuming && billed instanceof Request.AddWatch add
-                ? tenant.billOfResumed(add.watch())
-                : tenant.bill(billed);
+        Request charged = write.isRejected() ? new Request.Write(write.logged(), null) : checked.request();
+        return new BilledWrite(checked, write, tenant.unlessApplied(writeNumber, tenant.bill(charged)));
     }
 
     private Reply.@Nullable Rejection submitOther(

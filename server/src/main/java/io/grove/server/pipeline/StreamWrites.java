@@ -1,10 +1,10 @@
 package io.grove.server.pipeline;
 
 import io.grove.command.Command;
+import io.grove.command.ErrorCode;
 import io.grove.command.Result;
+import io.grove.command.WriteOrigin;
 import io.grove.machine.Applied;
-import io.grove.machine.Denials;
-import io.grove.machine.StandIn;
 import io.grove.server.request.CheckedRequest;
 import io.grove.server.request.ClientKind;
 import io.grove.server.request.RejectionReason;
@@ -14,10 +14,9 @@ import io.grove.server.request.ServerResponse;
 import io.grove.server.session.SessionConnection;
 import io.grove.server.state.LocalState;
 import io.grove.server.tenant.Bill;
+import io.grove.server.write.ClientWrite;
 import io.grove.server.write.SessionLane;
 import io.grove.server.write.WritePath;
-import io.grove.tree.Caller;
-import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -26,15 +25,14 @@ import org.jspecify.annotations.Nullable;
  * the outbox. Guarded by the state lock.
  *
  * <p><b>Write numbers of rejected writes.</b> A write that is rejected here (too large, malformed, beyond its tenant's
- * limit) already has a number, and later writes continue from that number. So it keeps its position: a barrier (a no-op
- * command) is sent under its number, and the rejection is returned when that barrier is applied. Only a write whose
- * number is out of sequence is rejected without a log entry, because it has no position. When there is no capacity for
- * a write, the whole stream ends with OVERLOADED: the client reattaches and resends all pending requests, so that
- * nothing is skipped.
+ * limit) already has a number, and later writes continue from that number. So its rejection is logged, see
+ * {@link ClientWrite}. Only a write whose number is out of sequence is rejected without a log entry, because it has no
+ * position. When there is no capacity for a write, the whole stream ends with OVERLOADED: the client reattaches and
+ * resends all pending requests, so that nothing is skipped.
  */
 final class StreamWrites {
-    /** The no-op command that is logged instead of a rejected write. */
-    static final Request.Write REJECTED = new Request.Write(new Command.Barrier(), null);
+    private static final Reply.Rejection RESULT_SKIPPED = Reply.Rejection.of(
+            RejectionReason.OUTCOME_UNKNOWN, "this member has caught up by a snapshot, which lacks a write's result");
 
     private final LocalState state;
     private final WritePath path;
@@ -45,6 +43,7 @@ final class StreamWrites {
     private final long lastWriteNumber;
     private final Consumer<Reply.Rejection> end;
     private final SessionLane lane;
+    private final WriteOrigin origin;
     /** The write number expected next; 0 before this stream's first write, which may be a resent one. */
     private long nextWriteNumber;
 
@@ -73,6 +72,8 @@ final class StreamWrites {
         this.end = end;
         this.lane = new SessionLane(
                 connection.sessionId(), connection.attachEpoch(), path.forwarder(), connection::isSilent);
+        this.origin =
+                path.origin(connection.kind() == ClientKind.ZOOKEEPER ? WriteOrigin.Route.ZOOKEEPER : WriteOrigin.Route.STREAM);
         path.lanes().add(lane);
         if (!connection.kind().repeatsRequests()) {
             lane.acknowledged(lastWriteNumber); // A ZooKeeper client never resends old writes.
@@ -87,13 +88,21 @@ final class StreamWrites {
         return lane;
     }
 
+    /** The write that a request with a write number asks for, even if the request is no valid write. Needs no lock. */
+    ClientWrite writeOf(Request request) {
+        Command command = request instanceof Request.Write write
+                ? RequestRules.owned(write.command(), connection.sessionId())
+                : new Command.Barrier();
+        return new ClientWrite(state.current(), connection.caller(), origin, command);
+    }
+
     /** Accepts a write; returns null, or why it was not accepted; see {@link SessionStream#submit}. */
     Reply.@Nullable Rejection write(
             long xid,
             long givenNumber,
+            ClientWrite write,
             CheckedRequest checked,
             Bill bill,
-            Reply.@Nullable Rejection rejection,
             StreamOrder order,
             ReadBackpressure backpressure) {
         if (connection.isReleased()) {
@@ -105,9 +114,7 @@ final class StreamWrites {
             connection.reply(xid, outOfOrder(writeNumber));
             return null;
         }
-        Request.Write write = rejection == null ? (Request.Write) checked.request() : REJECTED;
-        long bytes =
-                rejection == null ? checked.commandBytes() : write.command().encodedBytesMax();
+        long bytes = write.isRejected() ? write.logged().encodedBytesMax() : checked.commandBytes();
         Reply.Rejection overload = overload(writeNumber, bytes);
         if (overload != null) {
             if (!clientNumbers) {
@@ -117,35 +124,39 @@ final class StreamWrites {
             return null;
         }
         nextWriteNumber = writeNumber + 1;
-        backpressure.pace(write.command());
-        Outcome outcome = new Outcome(xid, write.turnWatch(), rejection);
+        backpressure.pace(write.logged());
         StreamTenant.Wait throttling = tenant.pass(bill);
         if (throttling != null) {
-            await(throttling, writeNumber, outcome);
+            await(throttling, writeNumber, write);
         }
-        Command sent = throttling != null && throttling.isHopeless()
-                ? REJECTED.command()
-                : RequestRules.owned(write.command(), connection.sessionId());
-        Caller caller = loggedCaller();
-        // If the write seems to lack a permission, check it with a dry run first. Skip that for a resent write that is
-        // already applied: it gets its recorded result.
-        if (bill.needsTrial() && rejection == null && writeNumber > lastWriteNumber) {
+        if (write.isRejected() || (throttling != null && throttling.isHopeless())) {
+            write.discardData();
+        }
+        // A resent write that is already applied needs no dry run: it gets its recorded result.
+        if (bill.needsTrial() && !write.isRejected() && writeNumber > lastWriteNumber) {
             order.check(root -> {
-                Applied trial = outcome.rejection == null ? Denials.failedTrial(root, caller, sent) : null;
-                if (trial != null) {
-                    outcome.denial = Reply.of(trial);
-                    lane.replace(writeNumber, StandIn.after(trial));
-                }
+                write.rejectIfDenied(root);
+                lane.replace(writeNumber, write.logged());
             });
         }
-        lane.write(state.current(), writeNumber, caller, sent, applied -> {
+        Request.TurnWatch turn = checked.request() instanceof Request.Write request ? request.turnWatch() : null;
+        lane.write(state.current(), writeNumber, write.caller(), write.logged(), write.origin(), outcome -> {
             share.release(bytes);
             if (!clientNumbers) {
                 lane.acknowledged(writeNumber);
             }
-            outcome.reply(applied, bill);
+            if (!clientNumbers && isResultLost(outcome)) {
+                end.accept(RESULT_SKIPPED);
+            } else {
+                ServerResponse response = write.response(outcome, bill.tenant(), Reply::of);
+                connection.reply(xid, watches.await(turn, outcome.next(), response));
+            }
         });
         return null;
+    }
+
+    private static boolean isResultLost(Applied outcome) {
+        return outcome.result() instanceof Result.Failure failure && failure.code() == ErrorCode.DUPLICATE_WRITE;
     }
 
     private boolean isInSequence(long writeNumber) {
@@ -154,69 +165,15 @@ final class StreamWrites {
                 : writeNumber == nextWriteNumber;
     }
 
-    private Caller loggedCaller() {
-        Caller caller = state.current().access().withoutUnnamedGroups(connection.caller());
-        return connection.kind() == ClientKind.ZOOKEEPER ? caller.with(Caller.ZOOKEEPER_PROTOCOL) : caller;
-    }
-
-    /** Determines the response to one write. */
-    private final class Outcome {
-        private final long xid;
-        private final Request.@Nullable TurnWatch turn;
-        private Reply.@Nullable Rejection rejection;
-        private @Nullable Reply denial;
-
-        Outcome(long xid, Request.@Nullable TurnWatch turn, Reply.@Nullable Rejection rejection) {
-            this.xid = xid;
-            this.turn = turn;
-            this.rejection = rejection;
-        }
-
-        /**
-         * The logged result determines the response, because a resent write may pass where its first attempt was
-         * rejected, or the reverse.
-         */
-        void reply(Applied applied, Bill bill) {
-            long zxid = applied.next().zxid();
-            if (!(applied.result() instanceof Result.Done)) {
-                ServerResponse reply =
-                        new ServerResponse(zxid, applied.writeZxid(), denial == null ? Reply.of(applied) : denial);
-                connection.reply(xid, watches.await(turn, applied.next(), reply));
-            } else {
-                boolean isRepeated = applied.envelope().writeNumber() <= lastWriteNumber;
-                Reply.Rejection now =
-                        isRepeated && rejection != null && rejection.reason() == RejectionReason.OVERLOADED
-                                ? null
-                                : rejection;
-                connection.reply(xid, ServerResponse.at(zxid, now == null ? rejectedBefore(bill) : now));
-            }
-        }
-    }
-
-    /**
-     * The error for a write that was logged as a no-op, because a member with stricter limits or a tenant's limit
-     * rejected it. The reason is not OVERLOADED, after which a client may resend the write forever.
-     */
-    private static Reply.Rejection rejectedBefore(Bill bill) {
-        String text = "the write was rejected when it was first sent";
-        return bill.tenant().isEmpty()
-                ? Reply.Rejection.badArguments(text)
-                : new Reply.Rejection(
-                        RejectionReason.QUOTA_EXCEEDED,
-                        text + ", because of a limit of the tenant " + bill.tenant(),
-                        Map.of("tenant", bill.tenant()),
-                        -1);
-    }
-
     /**
      * Holds back the write that follows, and all later requests, until its tenant's rate limit passes or rejects it.
      */
-    private void await(StreamTenant.Wait throttling, long writeNumber, Outcome outcome) {
+    private void await(StreamTenant.Wait throttling, long writeNumber, ClientWrite write) {
         SessionLane.ReadStep hold = lane.waitingRead(root -> {}, null);
         throttling.then(late -> {
-            if (late != null && outcome.rejection == null) {
-                outcome.rejection = late;
-                lane.replace(writeNumber, REJECTED.command());
+            if (late != null) {
+                write.reject(late);
+                lane.replace(writeNumber, write.logged());
             }
             lane.ready(hold, state.current());
         });

@@ -37,11 +37,8 @@ final class TenantCalls {
 
     /** {@code session} is the verified session that the request names, or none. */
     CompletableFuture<ServerResponse> submit(Request request, SessionId session, UnaryClient sender, long timeoutMs) {
-        Bill first =
+        Bill bill =
                 Billing.of(state.current(), sender.caller(), tenants.sessions().tenantOf(session), request);
-        Bill bill = request instanceof Request.Write write
-                ? Billing.ofNumbered(state.current(), session, write.number(), first)
-                : first;
         if (bill.charges().isEmpty() || bill.kind() == Bill.Kind.DENIED) {
             return calls.submit(request, sender, timeoutMs);
         }

@@ -56,7 +56,7 @@ final class UnaryCalls {
             OperatorGate gate) {
         this.state = state;
         this.steps = steps;
-        this.proposals = new UnaryWrites(state, steps, writes.numbered(), heartbeats.contact(), gate);
+        this.proposals = new UnaryWrites(state, steps, writes, heartbeats.contact(), gate);
         this.writes = writes;
         this.reads = reads;
         this.sessions = sessions;
@@ -149,9 +149,7 @@ final class UnaryCalls {
         Command.OpenSession opening = sessions.opening(params, secret);
         Function<Applied, Reply> reply = applied -> {
             sessions.slots().release(slotKey);
-            if (!(applied.result() instanceof Result.SessionAttached opened)) {
-                return Reply.of(applied);
-            }
+            Result.SessionAttached opened = (Result.SessionAttached) applied.result();
             if (applied.next().sessions().find(opened.sessionId()) != null) {
                 sessions.slots().own(opened.sessionId(), client.owner());
             }
@@ -209,7 +207,7 @@ final class UnaryCalls {
                 client,
                 new Command.RaiseFeatureLevel(level),
                 timeoutMs,
-                applied -> applied.result() instanceof Result.Done ? new Reply.Synced() : Reply.of(applied));
+                _ -> new Reply.Synced());
     }
 
     CompletableFuture<ServerResponse> markTime(long timeoutMs) {
@@ -241,6 +239,6 @@ final class UnaryCalls {
     }
 
     private static Reply closed(Applied applied) {
-        return applied.result() instanceof Result.Done ? new Reply.SessionClosed() : Reply.of(applied);
+        return new Reply.SessionClosed();
     }
 }

@@ -173,11 +173,12 @@ public enum Operation {
             case Command.Check _, Command.CheckNotExists _, Command.ReadStat _, Command.ReadData _ -> UNKNOWN;
             case Command.ReadChildren _, Command.CloseSession _, Command.JoinTenant _, Command.Reap _ -> UNKNOWN;
             case Command.PublishConfig _, Command.ReplaceSessionSecret _, Command.Barrier _ -> UNKNOWN;
+            case Command.Rejected rejected -> ofCommand(rejected.kind());
         };
     }
 
     /** Like {@link #of}, for a rejected write of which the log has only the {@link Command#recordName}. */
-    public static Operation ofCommand(String name) {
+    static Operation ofCommand(String name) {
         return switch (name) {
             case "Create" -> CREATE;
             case "Delete" -> DELETE;

@@ -1,6 +1,7 @@
 package io.grove.server.request;
 
 import io.grove.command.ErrorCode;
+import java.util.Arrays;
 
 /** Why a request was rejected. The names are those of {@code grove.v1.ErrorReason}, which explains each to clients. */
 public enum RejectionReason {
@@ -90,6 +91,16 @@ public enum RejectionReason {
             case INVALID_ACL -> INVALID_ACL;
             case QUOTA_EXCEEDED -> QUOTA_EXCEEDED;
             case TOO_LARGE -> TOO_LARGE;
+            case OVERLOADED -> OVERLOADED;
+            case UNIMPLEMENTED -> UNIMPLEMENTED;
         };
+    }
+
+    /** The code of the same name, for the log; BAD_ARGUMENTS for a reason for which no write is rejected. */
+    public ErrorCode code() {
+        return Arrays.stream(ErrorCode.values())
+                .filter(code -> of(code) == this)
+                .findAny()
+                .orElse(ErrorCode.BAD_ARGUMENTS);
     }
 }

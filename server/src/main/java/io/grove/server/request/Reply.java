@@ -7,9 +7,7 @@ import io.grove.command.Command;
 import io.grove.command.ErrorCode;
 import io.grove.command.Explanation;
 import io.grove.command.Result;
-import io.grove.command.StateFull;
 import io.grove.machine.Applied;
-import io.grove.machine.StandIn;
 import io.grove.server.watch.WatchEvent;
 import io.grove.session.Session;
 import io.grove.tree.Acl;
@@ -388,26 +386,17 @@ public sealed interface Reply {
 
         /** A rejection by the state machine. */
         public static Rejection of(Result.Failure failure) {
-            return of(failure, Explanation.NONE, 0, "");
+            return of(failure, Explanation.NONE, 0);
         }
 
-        private static Rejection of(Result.Failure logged, Explanation explanation, int operations, String target) {
-            // A substitute command that records a denial fails at a special path. A client's own malformed path may
-            // look like one, so exclude those first.
-            boolean isOwn = logged.failedOperation() >= 0
-                    || (!target.isEmpty() && logged.path().startsWith(target));
-            StandIn standIn = isOwn ? null : StandIn.at(logged.path());
-            Result.Failure failure = standIn == null ? logged : standIn.failure();
-            Explanation full = StateFull.explanationOf(failure);
-            if (full != null) {
-                return of(Result.Failure.of(ErrorCode.QUOTA_EXCEEDED, target), full, 0, target);
-            }
-            String path = failure.path();
+        /** A rejection by the state machine, of a command with this number of operations. */
+        public static Rejection of(Result.Failure failure, Explanation explanation, int operations) {
             Map<String, String> metadata = new HashMap<>();
             explanation.facts().forEach(fact -> metadata.put(fact.name(), fact.value()));
-            if (!path.isEmpty()) {
-                metadata.put("path", path);
+            if (!failure.path().isEmpty()) {
+                metadata.put("path", failure.path());
             }
+            String path = metadata.getOrDefault("path", "");
             return new Rejection(
                     RejectionReason.of(failure.code()),
                     explanation.text().isEmpty()
@@ -437,6 +426,8 @@ public sealed interface Reply {
                 case QUOTA_EXCEEDED -> "a quota, or the session's ephemeral znode limit, would be exceeded";
                 case TOO_LARGE ->
                     "the reads of the commit return too much data, or the parents or the tree are too deep";
+                case OVERLOADED -> "a tenant's rate limit did not pass the write in time";
+                case UNIMPLEMENTED -> "the member does not know the operation";
             };
         }
     }
@@ -447,11 +438,7 @@ public sealed interface Reply {
                 ? multi.operations().size()
                 : 0;
         return applied.result() instanceof Result.Failure failure
-                ? Rejection.of(
-                        failure,
-                        applied.explanation(),
-                        operations,
-                        applied.envelope().command().target())
+                ? Rejection.of(failure, applied.explanation(), operations)
                 : new Written(applied.result());
     }
 }

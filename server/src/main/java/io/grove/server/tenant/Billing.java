@@ -82,8 +82,11 @@ public final class Billing {
         if (!(request instanceof Request.Write write) || write.owner() == null) {
             return bill;
         }
-        long barriers = NumberedWrites.skipped(state, write.owner().sessionId(), write.number());
-        return barriers == 0 ? bill : bill.plus(Math.min(barriers, NumberedWrites.SKIPPED_MAX));
+        SessionId session = write.owner().sessionId();
+        long barriers = NumberedWrites.skipped(state, session, write.number());
+        return barriers == 0
+                ? ofNumbered(state, session, write.number(), bill)
+                : bill.plus(Math.min(barriers, NumberedWrites.SKIPPED_MAX));
     }
 
     /**
@@ -198,7 +201,7 @@ public final class Billing {
             case Command.Check _, Command.CheckNotExists _, Command.ReadStat _ -> requests(bytes, 0);
             case Command.OpenSession _, Command.AttachSession _, Command.CloseSession _ -> requests(bytes, 0);
             case Command.Linger _, Command.JoinTenant _, Command.Reap _, Command.PublishConfig _ -> requests(bytes, 0);
-            case Command.ReplaceSessionSecret _ -> requests(bytes, 0);
+            case Command.ReplaceSessionSecret _, Command.Rejected _ -> requests(bytes, 0);
             case Command.RaiseFeatureLevel _, Command.ChangeAccess _, Command.Move _ -> requests(bytes, 0);
             case Command.MoveTenant _, Command.Barrier _ -> requests(bytes, 0);
         };

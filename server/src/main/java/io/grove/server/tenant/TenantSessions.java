@@ -106,7 +106,7 @@ public final class TenantSessions {
             case Command.Add _, Command.SetAcl _, Command.SetQuota _, Command.Multi _ -> Use.CHANGES;
             case Command.OpenSession _, Command.AttachSession _, Command.CloseSession _ -> Use.CHANGES;
             case Command.Linger _, Command.JoinTenant _, Command.Reap _, Command.PublishConfig _ -> Use.CHANGES;
-            case Command.ReplaceSessionSecret _ -> Use.CHANGES;
+            case Command.ReplaceSessionSecret _, Command.Rejected _ -> Use.CHANGES;
             case Command.RaiseFeatureLevel _, Command.ChangeAccess _, Command.Move _ -> Use.CHANGES;
             case Command.MoveTenant _, Command.Barrier _ -> Use.CHANGES;
         };

@@ -1,6 +1,7 @@
 package io.grove.server.write;
 
 import io.grove.command.CommandEnvelope;
+import io.grove.level2.LevelTwo;
 import io.grove.replication.Leadership;
 import io.grove.replication.MemberId;
 import io.grove.server.session.ActivityReport;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 
 /** Sends commands to the leader: to the batcher here when this member leads, otherwise to the other member. */
 public final class Forwarder {
@@ -16,6 +18,7 @@ public final class Forwarder {
     private final PeerLink peers;
     private final Runnable onLost;
     private final BooleanSupplier isAlone;
+    private final IntSupplier featureLevel;
     private volatile Leadership leadership = Leadership.UNKNOWN;
     private volatile Consumer<CommandEnvelope> observer = write -> {};
 
@@ -24,13 +27,15 @@ public final class Forwarder {
      *
      * @param onLost called when the batcher may have lost commands
      * @param isAlone whether the ensemble has no other member
+     * @param featureLevel the ensemble's level, which tells what the leader can read
      */
-    public Forwarder(MemberId self, ProposalBatcher batcher, PeerLink peers, Runnable onLost, BooleanSupplier isAlone) {
+    public Forwarder(MemberId self, ProposalBatcher batcher, PeerLink peers, Runnable onLost, BooleanSupplier isAlone, IntSupplier featureLevel) {
         this.self = self;
         this.batcher = batcher;
         this.peers = peers;
         this.onLost = onLost;
         this.isAlone = isAlone;
+        this.featureLevel = featureLevel;
     }
 
     /** Sets the observer of the sent commands that have a session. Their senders hold the state lock. */
@@ -109,6 +114,9 @@ public final class Forwarder {
             return batcher.submit(commands, onLost);
         }
         Optional<MemberId> other = otherLeader();
-        return other.isPresent() && peers.sendCommands(other.get(), commands);
+        List<CommandEnvelope> readable = LevelTwo.appliesAt(featureLevel.getAsInt())
+                ? commands.stream().map(LevelTwo::write).toList()
+                : commands;
+        return other.isPresent() && peers.sendCommands(other.get(), readable);
     }
 }

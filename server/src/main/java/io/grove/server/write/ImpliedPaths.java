@@ -55,7 +55,7 @@ final class ImpliedPaths {
             case Command.Check _, Command.CheckNotExists _, Command.ReadStat _, Command.ReadData _ -> 0;
             case Command.ReadChildren _, Command.OpenSession _, Command.AttachSession _, Command.CloseSession _ -> 0;
             case Command.Linger _, Command.JoinTenant _, Command.Reap _, Command.PublishConfig _ -> 0;
-            case Command.ReplaceSessionSecret _ -> 0;
+            case Command.ReplaceSessionSecret _, Command.Rejected _ -> 0;
             case Command.RaiseFeatureLevel _, Command.ChangeAccess _, Command.Move _, Command.MoveTenant _ -> 0;
             case Command.Barrier _ -> 0;
         };
@@ -70,11 +70,7 @@ final class ImpliedPaths {
         if (batch.envelopes().stream().allMatch(envelope -> bytesMax(envelope.command()) <= bytesMax)) {
             return batch;
         }
-        return new Batch(
-                batch.timeMs(),
-                batch.envelopes().stream()
-                        .map(envelope -> new ImpliedPaths(tree, bytesMax).limited(envelope))
-                        .toList());
+        return batch.map(envelope -> new ImpliedPaths(tree, bytesMax).limited(envelope));
     }
 
     private CommandEnvelope limited(CommandEnvelope envelope) {

@@ -3,6 +3,7 @@ package io.grove.server.write;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.command.Result;
+import io.grove.command.WriteOrigin;
 import io.grove.machine.Applied;
 import io.grove.machine.HeapBytes;
 import io.grove.machine.MachineState;
@@ -208,7 +209,7 @@ public final class InternalSession {
                     + CommitResults.bytes(state.current().tree(), write.command);
             window.sent(write.client.tenant(), write.bytes);
             numbered.addLast(write);
-            open.write(state.current(), lastNumber, write.caller, write.command, this::completed);
+            open.write(state.current(), lastNumber, write.caller, write.command, WriteOrigin.NONE, this::completed);
         }
     }
 

@@ -4,18 +4,14 @@ import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.command.ErrorCode;
 import io.grove.command.Explanation;
-import io.grove.command.Result;
 import io.grove.machine.Applied;
 import io.grove.machine.HeapBytes;
 import io.grove.machine.MachineState;
-import io.grove.replication.MemberId;
 import io.grove.server.state.AppliedObserver;
 import io.grove.server.state.LocalState;
 import io.grove.server.time.Repetition;
-import io.grove.session.RecordedWrite;
 import io.grove.session.Session;
 import io.grove.session.WriteWindow;
-import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -33,8 +29,7 @@ import org.jspecify.annotations.Nullable;
  * So clients always continue with the next number, and the skipped ones are filled with barriers. That also ensures
  * that an abandoned write is never applied after a later one.
  *
- * <p>Each copy of a write carries its {@link WriteOrigin}, from which all members learn who audits the write, and which
- * request has used the number. Guarded by the state lock.
+ * <p>Guarded by the state lock.
  */
 public final class NumberedWrites implements AppliedObserver {
     /** The most write numbers that one write may skip; each is filled with a barrier (a no-op command). */
@@ -45,58 +40,41 @@ public final class NumberedWrites implements AppliedObserver {
     /** The size limit of the results that a session keeps in addition to its latest one. */
     private static final long EARLIER_RESULTS_BYTES = 32 << 10;
 
-    private final MemberId self;
     private final LocalState state;
     private final Forwarder forwarder;
     private final StateLimit limit;
     private final InternalSession internal;
-    private final UsedNumbers used = new UsedNumbers();
     private final Map<SessionId, Set<Write>> pending = new LinkedHashMap<>();
-
-    /** The command that a client has requested, with its checksum. */
-    record Requested(Command command, String checksum) {}
 
     /** A write that waits for its result. Compared by identity. */
     public static final class Write {
         private final SessionId session;
         private final long number;
-        private final Caller caller;
-        private final Requested requested;
-        private final Command command;
+        private final ClientWrite request;
         private final WriteCompletion completion;
         private boolean isSent;
         private int ticksWaited;
 
-        /**
-         * Creates a write. {@code completion} gets the result of the first command that was applied with this write
-         * number, or DUPLICATE_WRITE if that was a different request.
-         *
-         * @param command the command to log: the requested one, or a substitute
-         */
-        public Write(
-                SessionId session,
-                long number,
-                Caller caller,
-                Command requested,
-                Command command,
-                WriteCompletion completion) {
+        /** Creates a write. {@code completion} gets its {@link WriteOutcome}. */
+        public Write(SessionId session, long number, ClientWrite request, WriteCompletion completion) {
             this.session = session;
             this.number = number;
-            this.caller = caller;
-            this.requested = new Requested(requested, WriteOrigin.checksumOf(requested));
-            this.command = command;
+            this.request = request;
             this.completion = completion;
+        }
+
+        private CommandEnvelope envelope(long attachEpoch, long writeNumber, Command command) {
+            return new CommandEnvelope(
+                    session, attachEpoch, writeNumber, 0, request.caller(), command, request.origin());
         }
     }
 
     NumberedWrites(
-            MemberId self,
             LocalState state,
             Forwarder forwarder,
             StateLimit limit,
             Lanes lanes,
             InternalSession internal) {
-        this.self = self;
         this.internal = internal;
         this.state = state;
         this.forwarder = forwarder;
@@ -143,15 +121,13 @@ public final class NumberedWrites implements AppliedObserver {
             write.isSent = false;
             return;
         }
-        Caller caller = new WriteOrigin(self.value(), write.requested.checksum()).addedTo(write.caller);
         long kept = Math.min(RESULTS_KEPT, limit.unacknowledgedMax(root, session));
         long tooLarge = lastBeyondSize(session.window());
         List<CommandEnvelope> envelopes = new ArrayList<>();
         for (long number = session.lastWriteNumber() + 1; number <= write.number; number++) {
-            Command command = number == write.number ? write.command : new Command.Barrier();
+            Command command = number == write.number ? write.request.logged() : new Command.Barrier();
             long acknowledged = Math.max(tooLarge, number - kept);
-            envelopes.add(
-                    new CommandEnvelope(write.session, session.attachEpoch(), number, acknowledged, caller, command));
+            envelopes.add(write.envelope(session.attachEpoch(), number, command).acknowledging(acknowledged));
         }
         write.isSent = envelopes.isEmpty() || forwarder.send(envelopes);
     }
@@ -175,7 +151,6 @@ public final class NumberedWrites implements AppliedObserver {
      * Sends the writes that could not be sent, and periodically resends writes whose loss may not have been reported.
      */
     void tick() {
-        used.prune(state.current());
         for (Write write : all()) {
             if (!write.isSent || Repetition.isDueForWrite(++write.ticksWaited)) {
                 send(write);
@@ -189,7 +164,6 @@ public final class NumberedWrites implements AppliedObserver {
 
     @Override
     public void applied(Applied applied) {
-        used.applied(applied);
         if (!pending.isEmpty()) {
             completeAll(applied.envelope().sessionId(), applied.next(), applied);
         }
@@ -206,31 +180,18 @@ public final class NumberedWrites implements AppliedObserver {
         }
     }
 
-    /**
-     * Completes the write if its outcome is known. A failure has an explanation only if the write is {@code current},
-     * the command being applied.
-     */
+    /** Completes the write if its outcome is known. {@code current} is the command being applied, if any. */
     private boolean complete(Write write, MachineState root, @Nullable Applied current) {
         Session session = root.sessions().findUsable(write.session);
         if (session != null && write.number > session.lastWriteNumber()) {
             return false;
         }
-        RecordedWrite recorded = session == null ? null : session.window().find(write.number);
-        Explanation explanation = current != null && current.envelope().writeNumber() == write.number
-                ? current.explanation()
-                : Explanation.NONE;
-        if (recorded == null) {
-            ErrorCode code = session == null ? ErrorCode.SESSION_EXPIRED : ErrorCode.DUPLICATE_WRITE;
-            recorded = new RecordedWrite(root.zxid(), Result.Failure.of(code, ""));
-        } else if (used.belongsToAnother(write.session, write.number, recorded.result(), write.requested)) {
-            recorded = new RecordedWrite(root.zxid(), Result.Failure.of(ErrorCode.DUPLICATE_WRITE, ""));
-            explanation = Explanation.of(
-                    "write_number " + write.number + " was used for another operation; nothing was done");
-        }
-        CommandEnvelope envelope = new CommandEnvelope(write.session, 0, write.number, 0, write.caller, write.command);
+        CommandEnvelope envelope = write.envelope(0, write.number, write.request.requested());
         withdraw(write);
         write.completion.applied(
-                new Applied(root, envelope, recorded.zxid(), recorded.result(), List.of(), explanation, 0));
+                session == null
+                        ? WriteOutcome.failed(envelope, root, ErrorCode.SESSION_EXPIRED, Explanation.NONE)
+                        : WriteOutcome.of(envelope, root, session, current));
         return true;
     }
 }

@@ -86,7 +86,7 @@ public final class ProposalBatcher {
 
     private final LogClock clock;
     private final Ticker ticker;
-    private final StateGate gate;
+    private final LogEntrance entrance;
     private final Executor executor;
     private final Scheduler scheduler;
     private final int commandsMax;
@@ -136,16 +136,16 @@ public final class ProposalBatcher {
      * @param scheduler ends the pauses of sessions, and the wait of a requeue
      */
     public ProposalBatcher(
-            LogClock clock, Ticker ticker, StateGate gate, Executor executor, Scheduler scheduler, Limits limits) {
+            LogClock clock, Ticker ticker, LogEntrance entrance, Executor executor, Scheduler scheduler, Limits limits) {
         this.clock = clock;
         this.ticker = ticker;
         this.requeues = new Requeues(ticker);
-        this.gate = gate;
+        this.entrance = entrance;
         this.scheduler = scheduler;
         this.executor = executor;
         this.commandsMax = limits.commandsMax();
         this.bytesInFlightMax = limits.bytesMax() / 4;
-        this.queue = new ProposalQueue(limits.queueMax(), MEMBERS_WAITING * limits.bytesMax(), gate::tenantOf);
+        this.queue = new ProposalQueue(limits.queueMax(), MEMBERS_WAITING * limits.bytesMax(), session -> entrance.state().sessions().tenantOf(session));
     }
 
     /** This member may propose from now on. */
@@ -165,7 +165,7 @@ public final class ProposalBatcher {
             endRequeueWait();
             queue.drain().forEach(queued -> lossCallbacks.add(queued.onLost()));
         }
-        gate.releaseAll();
+        entrance.stepDown();
         lossCallbacks.forEach(Runnable::run);
     }
 
@@ -186,7 +186,7 @@ public final class ProposalBatcher {
             if (!queue.hasCapacityFor(commands)) {
                 return false;
             }
-            ZnodeTree tree = gate.tree();
+            ZnodeTree tree = entrance.state().tree();
             endRequeueWait();
             if (queue.isEmpty()
                     && commandsMax > 1
@@ -347,7 +347,7 @@ public final class ProposalBatcher {
      */
     private CompletableFuture<Void> proposed(ReplicatedLog target, Batch batch) {
         try {
-            return gate.pass(batch, target::propose);
+            return entrance.pass(batch, target::propose);
         } catch (RuntimeException bug) {
             LOG.error("event=batch_refused commands={}", batch.envelopes().size(), bug);
             return CompletableFuture.failedFuture(bug);

@@ -3,12 +3,11 @@ package io.grove.server.write;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.command.ErrorCode;
-import io.grove.command.Explanation;
 import io.grove.command.Result;
+import io.grove.command.WriteOrigin;
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
 import io.grove.server.time.Repetition;
-import io.grove.session.RecordedWrite;
 import io.grove.session.Session;
 import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
@@ -60,7 +59,7 @@ public final class SessionLane {
     private long rejectedNumber;
     private int ticksStuck;
 
-    /** The command that is being applied: it has the explanation of a rejection, which the session does not keep. */
+    /** The command that is being applied; see {@link WriteOutcome#of}. */
     private @Nullable Applied present;
 
     /** Lets a read wait until its client can take the response. */
@@ -192,9 +191,9 @@ public final class SessionLane {
 
     /** Adds a write of a caller; it may complete within this call, if it was already applied. */
     public void write(
-            MachineState current, long writeNumber, Caller caller, Command command, WriteCompletion completion) {
+            MachineState current, long writeNumber, Caller caller, Command command, WriteOrigin origin, WriteCompletion completion) {
         CommandEnvelope envelope =
-                new CommandEnvelope(sessionId, attachEpoch, writeNumber, acknowledged.get(), caller, command);
+                new CommandEnvelope(sessionId, attachEpoch, writeNumber, acknowledged.get(), caller, command, origin);
         add(new WriteStep(envelope, completion));
         writes++;
         unsentWrites++;
@@ -339,18 +338,7 @@ public final class SessionLane {
         lastCompletedNumber = write.envelope.writeNumber();
         ticksStuck = 0;
         rejectedNumber = 0;
-        RecordedWrite recorded = session.window().find(write.envelope.writeNumber());
-        Result result = recorded == null ? Result.Failure.of(ErrorCode.DUPLICATE_WRITE, "") : recorded.result();
-        long writeZxid = recorded == null ? current.zxid() : recorded.zxid();
-        write.completion.applied(
-                new Applied(current, write.envelope, writeZxid, result, List.of(), explanationOf(write.envelope), 0));
-    }
-
-    private Explanation explanationOf(CommandEnvelope write) {
-        Applied now = present;
-        return now != null && now.envelope().writeNumber() == write.writeNumber()
-                ? now.explanation()
-                : Explanation.NONE;
+        write.completion.applied(WriteOutcome.of(write.envelope, current, session, present));
     }
 
     /** A command of this session was applied, whichever connection has sent it. */

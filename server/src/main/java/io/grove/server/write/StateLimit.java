@@ -71,7 +71,7 @@ public final class StateLimit {
         long znodeGrowth = after.znodes() - before.znodes();
         // Results that the command acknowledges are not credited against its own result, which could otherwise grow
         // with each write.
-        long resultGrowth = HeapBytes.ofRecorded(trial.result()) + Math.min(0, znodeGrowth);
+        long resultGrowth = (keepsResult(trial) ? HeapBytes.ofRecorded(trial.result()) : 0) + Math.min(0, znodeGrowth);
         if (resultGrowth > SMALL_RESULT_BYTES && growsResultsBeyondShare(before, trial)) {
             return false;
         }
@@ -83,6 +83,11 @@ public final class StateLimit {
                 && (resultGrowth <= SMALL_RESULT_BYTES || mayResultsGrow(after))
                 && (znodeGrowth <= 0 || (znodeGrowth <= LOCK_BYTES_MAX && mayGrow(after, after.passing(), 2)))
                 && (after.sessions() <= before.sessions() || mayGrow(after, after.sessions(), 3));
+    }
+
+    private static boolean keepsResult(Applied trial) {
+        Session session = trial.next().sessions().find(trial.envelope().sessionId());
+        return session != null && session.window().find(trial.envelope().writeNumber()) != null;
     }
 
     /** Whether {@link #allows} could reject a write after which the state has at most this size. */
@@ -98,7 +103,7 @@ public final class StateLimit {
         Footprint now = state.footprint();
         return !state.access().tenants().isEmpty()
                 && now.results() + growthMax > smallestShareBytes(now.bytes() + growthMax)
-                && HeapBytes.growthMax(write) - HeapBytes.contentMax(write) > SMALL_RESULT_BYTES;
+                && HeapBytes.recordedMax(write.command()) > SMALL_RESULT_BYTES;
     }
 
     private boolean growsResultsBeyondShare(Footprint before, Applied trial) {

@@ -1,5 +1,6 @@
 package io.grove.server.write;
 
+import io.grove.command.WriteOrigin;
 import io.grove.replication.Leadership;
 import io.grove.replication.MemberId;
 import io.grove.replication.ReplicatedLog;
@@ -31,6 +32,7 @@ public final class WritePath {
     /** The batcher's queue has space for the requests in flight of this number of members. */
     private static final int QUEUE_FACTOR = 4;
 
+    private final MemberId self;
     private final Lanes lanes;
     private final WriteLimits writeLimits;
     private final ProposalBatcher batcher;
@@ -46,22 +48,23 @@ public final class WritePath {
     /** A path without a known leader; {@code isAlone} returns whether the ensemble has no other member. */
     public WritePath(
             MemberId self, BooleanSupplier isAlone, LocalState state, LogClock clock, GroveConfig config, Ports ports) {
+        this.self = self;
         int inFlightMax = config.get(Settings.WRITES_IN_FLIGHT_MAX);
         lanes = new Lanes(state, ports.scheduler(), ports.ticker());
         writeLimits = new WriteLimits(inFlightMax, new StateLimit(config.get(Settings.STATE_BYTES_MAX)));
         BootstrapPolicy bootstrap = new BootstrapPolicy(config.get(Settings.BOOTSTRAP_CLOSED_PATH));
-        StateGate gate = new StateGate(state::current, writeLimits.stateLimit(), bootstrap);
+        LogEntrance entrance = new LogEntrance(state::current, writeLimits.stateLimit(), bootstrap);
         batcher = new ProposalBatcher(
                 clock,
                 ports.ticker(),
-                gate,
+                entrance,
                 ports.batcher(),
                 ports.scheduler(),
                 new ProposalBatcher.Limits(
                         config.get(Settings.BATCH_COMMANDS_MAX),
                         QUEUE_FACTOR * (config.get(Settings.REQUESTS_IN_FLIGHT_MAX) + inFlightMax),
                         config.get(Settings.BYTES_IN_FLIGHT_MAX)));
-        forwarder = new Forwarder(self, batcher, ports.peers(), lanes::commandsLost, isAlone);
+        forwarder = new Forwarder(self, batcher, ports.peers(), lanes::commandsLost, isAlone, () -> state.current().featureLevel());
         long timeoutMs = internalTimeoutMs(config);
         List<String> names = internalNames(self.value());
         Function<String, InternalSession> session = name -> new InternalSession(
@@ -75,8 +78,7 @@ public final class WritePath {
         internal = session.apply(names.getFirst());
         sessionless = session.apply(names.get(1));
         barriers = new BarrierGate(internal);
-        numbered = new NumberedWrites(self, state, forwarder, writeLimits.stateLimit(), lanes, internal);
-        state.observe(gate.observer());
+        numbered = new NumberedWrites(state, forwarder, writeLimits.stateLimit(), lanes, internal);
     }
 
     /** The names of a member's two internal sessions, which are the same in all its processes. */
@@ -89,6 +91,11 @@ public final class WritePath {
         return Math.max(
                 config.get(Settings.SESSION_TIMEOUT_MIN),
                 Math.min(config.get(Settings.SESSION_TIMEOUT_MAX), INTERNAL_TIMEOUT_MS));
+    }
+
+    /** The origin of the writes that arrive at this member on a route, without a checksum. */
+    public WriteOrigin origin(WriteOrigin.Route route) {
+        return new WriteOrigin(route, self.value(), 0);
     }
 
     public Lanes lanes() {

@@ -23,15 +23,24 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Which member audits a write, and when it reports a loss. The simulations check the same under random faults. */
+@AtBothLevels
 class AuditOnceTest {
     private static final Command ITEM = UnaryScene.create("/item", CreateMode.PERSISTENT);
     private static final int RECEIVER = 1;
 
-    private final UnaryScene scene = new UnaryScene();
-    private final SimEnsemble ensemble = scene.ensemble;
-    private final SimNode receiver = scene.at(RECEIVER).node();
-    private final MemberId id = receiver.id();
-    private final Credential session = scene.open();
+    private final UnaryScene scene;
+    private final SimEnsemble ensemble;
+    private final SimNode receiver;
+    private final MemberId id;
+    private final Credential session;
+
+    AuditOnceTest(int featureLevel) {
+        scene = new UnaryScene(featureLevel);
+        ensemble = scene.ensemble;
+        receiver = scene.at(RECEIVER).node();
+        id = receiver.id();
+        session = scene.open();
+    }
 
     enum Entrance {
         NUMBERED,

@@ -16,11 +16,12 @@ import io.grove.command.MoveEdit;
 import io.grove.command.MoveProgress;
 import io.grove.command.Result;
 import io.grove.command.TenantStep;
+import io.grove.command.WriteOrigin;
+import io.grove.level2.LevelTwo;
 import io.grove.machine.Applied;
 import io.grove.machine.CoordinationMachine;
 import io.grove.machine.Denials;
 import io.grove.machine.MachineState;
-import io.grove.machine.StandIn;
 import io.grove.server.audit.AuditRecord;
 import io.grove.server.pipeline.RequestPipeline;
 import io.grove.server.pipeline.SessionStream;
@@ -34,6 +35,7 @@ import io.grove.server.request.Request;
 import io.grove.server.request.ServerResponse;
 import io.grove.server.session.OutboundFrame;
 import io.grove.server.session.ResponseEncoder;
+import io.grove.server.write.ClientWrite;
 import io.grove.tree.Acl;
 import io.grove.tree.AclEntry;
 import io.grove.tree.Caller;
@@ -58,6 +60,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Writes without permission, on three members in simulated time. Ann owns tenant a, and Ben owns b. */
+@AtBothLevels
 class DeniedWritesTest {
     private static final Caller ANN = caller("ann");
     private static final Caller BEN = caller("ben");
@@ -65,8 +68,13 @@ class DeniedWritesTest {
     private static final byte[] DATA = BULK.getBytes(UTF_8);
     private static final long TIMEOUT_MS = 10_000;
 
-    private final SimEnsemble ensemble = new SimEnsemble(1, new SimBounds(100, 100_000, 10_000));
-    private final SimTenants tenants = new SimTenants(ensemble);
+    private final SimEnsemble ensemble;
+    private final SimTenants tenants;
+
+    DeniedWritesTest(int featureLevel) {
+        ensemble = new SimEnsemble(1, new SimBounds(100, 100_000, 10_000), featureLevel);
+        tenants = new SimTenants(ensemble);
+    }
 
     private static Caller caller(String name) {
         return new Caller(List.of(new Identity(Identity.X509, "CN=" + name)));
@@ -115,7 +123,7 @@ class DeniedWritesTest {
     }
 
     @Test
-    void everyEntranceLogsAStandInAndReportsTheOriginalError() {
+    void everyEntranceLogsARejectionAndReportsTheOriginalError() {
         Client grove = new Client(0, ANN, ClientKind.GROVE, null);
         Client zooKeeper = new Client(0, ANN, ClientKind.ZOOKEEPER, null);
 
@@ -155,7 +163,7 @@ class DeniedWritesTest {
         assertThat(loggedSince(before.zxid()))
                 .as("%s", write)
                 .noneMatch(entry -> entry.contains(BULK))
-                .anyMatch(entry -> entry.contains("rejected,"));
+                .anyMatch(entry -> entry.contains(write.recordName()));
         List<AuditRecord> audit = ensemble.audit.records().stream()
                 .filter(record -> record.zxid() > before.zxid())
                 .toList();
@@ -186,13 +194,14 @@ class DeniedWritesTest {
     }
 
     @Test
-    void aStandInFailsEvenForTheSuperuser() {
+    void aRejectionFailsEvenForTheSuperuser() {
         MachineState state = ensemble.oracle.state();
-        for (Command write : deniedWrites()) {
-            Command standIn =
-                    StandIn.after(CoordinationMachine.apply(state, 0, CommandEnvelope.ofEnsemble(ANN, write)));
+        for (Command command : deniedWrites()) {
+            ClientWrite write = new ClientWrite(state, ANN, WriteOrigin.NONE, command);
+            write.rejectIfDenied(state);
+            CommandEnvelope logged = LevelTwo.write(CommandEnvelope.ofEnsemble(write.logged()));
 
-            Applied applied = CoordinationMachine.apply(state, 0, CommandEnvelope.ofEnsemble(standIn));
+            Applied applied = CoordinationMachine.apply(state, 0, logged);
 
             assertThat(applied.result()).isInstanceOf(Result.Failure.class);
             assertThat(applied.next().contentDigest()).isEqualTo(state.contentDigest());
@@ -349,7 +358,7 @@ class DeniedWritesTest {
     }
 
     @Test
-    void aPathThatLooksLikeAStandInIsOnlyMalformed() {
+    void aPathThatLooksLikeARejectionIsOnlyMalformed() {
         Command.Operation forged = new Command.Create(
                 "rejected,Delete,SESSION_EXPIRED,99,x,y", null, CreateMode.PERSISTENT, SessionId.NONE);
         Client client = new Client(0, ANN, ClientKind.ZOOKEEPER, null);

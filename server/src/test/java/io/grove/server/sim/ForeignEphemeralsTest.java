@@ -15,10 +15,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@AtBothLevels
 class ForeignEphemeralsTest {
-    private final UnaryScene scene = new UnaryScene();
-    private final Credential old = scene.open();
-    private final Credential restarted = scene.open();
+    private final UnaryScene scene;
+    private final Credential old;
+    private final Credential restarted;
+
+    ForeignEphemeralsTest(int featureLevel) {
+        scene = new UnaryScene(featureLevel);
+        old = scene.open();
+        restarted = scene.open();
+    }
 
     @ParameterizedTest
     @EnumSource(names = {"KEEP", "SET_DATA"})

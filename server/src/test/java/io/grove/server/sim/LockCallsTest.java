@@ -24,10 +24,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@AtBothLevels
 class LockCallsTest {
     private static final long LONG_MS = 60_000;
 
-    private final UnaryScene scene = new UnaryScene();
+    private final UnaryScene scene;
+
+    LockCallsTest(int featureLevel) {
+        scene = new UnaryScene(featureLevel);
+    }
 
     @Test
     void concurrentCopiesAtAllMembersShareOneContender() {

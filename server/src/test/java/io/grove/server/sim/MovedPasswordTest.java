@@ -40,7 +40,7 @@ class MovedPasswordTest {
     private static final long TIMEOUT_MS = 20_000;
     private static final long SOON_MS = 300;
 
-    private final SimEnsemble ensemble = SimEnsemble.withDefaultTiming(1);
+    private final SimEnsemble ensemble = SimEnsemble.withDefaultTiming(1, FeatureLevel.BASELINE, config -> config);
     private SimNode leader;
     private SimNode follower;
 

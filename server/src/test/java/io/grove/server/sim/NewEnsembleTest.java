@@ -23,9 +23,9 @@ class NewEnsembleTest {
                 new Command.ChangeAccess(List.of(new AccessEdit.AddUser("ann")), OptionalLong.empty());
         List<CompletableFuture<ServerResponse>> responses = new ArrayList<>();
         for (long seed = 0; seed < 20; seed++) {
-            SimEnsemble ensemble = new SimEnsemble(seed);
+            SimEnsemble ensemble = new SimEnsemble(seed, SimBounds.of(seed), FeatureLevel.FIRST);
+            ensemble.featureLevel = FeatureLevel.ACCESS;
             for (SimNode node : ensemble.nodes()) {
-                node.core().beginAt(() -> FeatureLevel.ACCESS);
                 responses.add(node.core().pipeline().changeAccess(change, Caller.ENSEMBLE, 500));
             }
             ensemble.time.advance(1_000);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.command.Command;
 import io.grove.command.Expected;
-import io.grove.command.FeatureLevel;
 import io.grove.server.request.Credential;
 import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply;
@@ -21,25 +20,21 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+@AtBothLevels
 class NumberedWritesTest {
     private static final Command ITEM = UnaryScene.create("/items/i-", CreateMode.PERSISTENT_SEQUENTIAL);
 
     private static final ZnodePath A = new ZnodePath("/a");
     private static final ZnodePath B = new ZnodePath("/b");
 
-    private final UnaryScene scene = new UnaryScene();
-    private final Credential session = scene.open();
+    private final UnaryScene scene;
+    private final Credential session;
 
-    @BeforeEach
-    void allowAllOperations() {
-        scene.done(scene.at(0)
-                .node()
-                .core()
-                .pipeline()
-                .raiseFeatureLevel(FeatureLevel.ACCESS, Caller.ENSEMBLE, SimCalls.TIMEOUT_MS));
+    NumberedWritesTest(int featureLevel) {
+        scene = new UnaryScene(featureLevel);
+        session = scene.open();
     }
 
     @Test

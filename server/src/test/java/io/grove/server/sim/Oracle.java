@@ -7,6 +7,7 @@ import io.grove.command.Change;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.command.Result;
+import io.grove.level2.LevelTwo;
 import io.grove.machine.Applied;
 import io.grove.machine.CoordinationMachine;
 import io.grove.machine.MachineState;
@@ -117,6 +118,9 @@ public final class Oracle {
 
     /** Applies a command as all members do, including any sabotage. */
     Applied apply(MachineState before, long timeMs, CommandEnvelope envelope) {
+        if (LevelTwo.appliesAt(before.featureLevel())) {
+            assertThat(envelope).as("release 0.3.0 can read the log").isEqualTo(LevelTwo.write(envelope));
+        }
         return sabotage.applied(before, CoordinationMachine.apply(before, timeMs, envelope));
     }
 

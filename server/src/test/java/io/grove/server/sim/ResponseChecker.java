@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
+import io.grove.level2.LevelTwo;
 import io.grove.machine.Applied;
 import io.grove.machine.CoordinationMachine;
 import io.grove.machine.MachineState;
-import io.grove.machine.StandIn;
 import io.grove.server.request.Consistency;
 import io.grove.server.request.Query;
 import io.grove.server.request.RejectionReason;
@@ -130,28 +130,6 @@ final class ResponseChecker {
     }
 
     private void checkWrite(SimClient.Sent sent, ServerResponse response) {
-        if (response.writeZxid() == 0) {
-            assertThat(((Reply.Rejection) response.reply()).reason())
-                    .as("%s", response)
-                    // A resent write that was rejected before gets BAD_ARGUMENTS if its tenant was removed in between.
-                    .isIn(
-                            sent.isResent
-                                    ? List.of(
-                                            RejectionReason.TOO_LARGE,
-                                            RejectionReason.OVERLOADED,
-                                            RejectionReason.QUOTA_EXCEEDED,
-                                            RejectionReason.BAD_ARGUMENTS)
-                                    : List.of(RejectionReason.TOO_LARGE, RejectionReason.OVERLOADED));
-            for (long zxid = 1; zxid <= response.zxid(); zxid++) {
-                Applied applied = ensemble.oracle.at(zxid);
-                assertThat(applied.envelope().writeNumber() == sent.writeNumber
-                                && applied.envelope().sessionId().equals(client.sessionId)
-                                && !applied.changes().isEmpty())
-                        .as("a refused write was applied: %s", applied.envelope())
-                        .isFalse();
-            }
-            return;
-        }
         Applied applied = ensemble.oracle.at(response.writeZxid());
         assertThat(applied.envelope().sessionId()).as("ANSWER_IS_OF_ITS_WRITE").isEqualTo(client.sessionId);
         assertThat(applied.envelope().writeNumber())
@@ -160,12 +138,11 @@ final class ResponseChecker {
         if (!sent.isResent) {
             assertThat(applied.envelope().caller()).isEqualTo(sent.caller);
         }
-        if (StandIn.at(applied.envelope().command().target()) == null) {
-            assertThat(response.reply())
-                    .as("result of %s", applied.envelope())
-                    .isIn(Reply.of(applied), Reply.of(unexplained(applied)));
-        } else {
-            checkDenied(sent, applied, response.reply());
+        switch (applied.envelope().command()) {
+            case Command.Barrier _ -> checkForgottenRejection(sent, (Reply.Rejection) response.reply());
+            case Command.Rejected rejected
+            when rejected.cause() == Command.Rejected.Cause.DENIAL -> checkDenied(sent, applied, response.reply());
+            default -> checkResult(applied, response.reply());
         }
         assertThat(response.writeZxid()).isLessThanOrEqualTo(response.zxid());
 
@@ -178,6 +155,23 @@ final class ResponseChecker {
                 .as("SESSION_FIFO: a read saw write %s, which came after it", sent.writeNumber)
                 .allMatch(zxid -> zxid < response.writeZxid());
         ensemble.acknowledgedZxid = Math.max(ensemble.acknowledgedZxid, response.writeZxid());
+    }
+
+    /** From level 3 on, a resent write gets the explanation of its failure too. */
+    private static void checkResult(Applied applied, Reply reply) {
+        boolean isLevelTwo = LevelTwo.appliesAt(applied.next().featureLevel());
+        assertThat(reply)
+                .as("result of %s", applied.envelope())
+                .isIn(Reply.of(applied), Reply.of(isLevelTwo ? unexplained(applied) : applied));
+    }
+
+    /** Below level 3, the log has only a barrier, so the error of a resent write is a guess. */
+    private static void checkForgottenRejection(SimClient.Sent sent, Reply.Rejection rejection) {
+        List<RejectionReason> reasons = new ArrayList<>(List.of(RejectionReason.TOO_LARGE, RejectionReason.OVERLOADED));
+        if (sent.isResent) {
+            reasons.addAll(List.of(RejectionReason.QUOTA_EXCEEDED, RejectionReason.BAD_ARGUMENTS));
+        }
+        assertThat(rejection.reason()).as("%s", rejection).isIn(reasons);
     }
 
     /**

@@ -27,14 +27,20 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Sessions without a tenant cannot fill an ensemble that has tenants. Each test ends within one session timeout. */
+@AtBothLevels
 class SessionEvictionTest {
     private static final OpenSessionParams PARAMS = new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "", Map.of());
     private static final Identity ANN = new Identity(Identity.X509, "CN=ann");
     private static final Identity BEN = new Identity(Identity.X509, "CN=ben");
 
-    private final SimEnsemble ensemble = new SimEnsemble(1, new SimBounds(100, 100_000, 2_000));
-    private final SimTenants tenants = new SimTenants(ensemble);
+    private final SimEnsemble ensemble;
+    private final SimTenants tenants;
     private int addresses;
+
+    SessionEvictionTest(int featureLevel) {
+        ensemble = new SimEnsemble(1, new SimBounds(100, 100_000, 2_000), featureLevel);
+        tenants = new SimTenants(ensemble);
+    }
 
     private void addTenant() {
         tenants.apply(SimTenants.edits("b", BEN, Limits.NONE));

@@ -27,7 +27,7 @@ class SessionKillTest {
     private static final long SOON_MS = 300;
     private static final String LOCK = "/lock";
 
-    private final SimEnsemble ensemble = SimEnsemble.withDefaultTiming(1);
+    private final SimEnsemble ensemble = SimEnsemble.withDefaultTiming(1, FeatureLevel.BASELINE, config -> config);
     private Credential session;
 
     @BeforeEach

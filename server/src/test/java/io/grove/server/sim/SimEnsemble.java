@@ -1,5 +1,6 @@
 package io.grove.server.sim;
 
+import io.grove.command.FeatureLevel;
 import io.grove.replication.MemberId;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
@@ -46,6 +47,9 @@ public final class SimEnsemble {
     /** Highest zxid of a write that was acknowledged to any client. */
     long acknowledgedZxid;
 
+    /** The feature level to which the leader raises the ensemble. */
+    int featureLevel;
+
     /** Creates three members with a leader, with generous limits except for the change history. */
     SimEnsemble(long seed, int historyChangesMax) {
         this(
@@ -69,13 +73,18 @@ public final class SimEnsemble {
 
     /** Creates three members with the default tick and staleness bound. */
     public static SimEnsemble withDefaultTiming(long seed) {
-        return new SimEnsemble(seed, SimBounds.WIDE, settings(SimBounds.WIDE).build());
+        return withDefaultTiming(seed, config -> config);
     }
 
     /** Creates three members with the default timing and additional settings. */
     static SimEnsemble withDefaultTiming(long seed, UnaryOperator<TestConfig> changes) {
+        return withDefaultTiming(seed, FeatureLevel.KNOWN, changes);
+    }
+
+    /** Creates three members with the default timing and additional settings, at a feature level. */
+    static SimEnsemble withDefaultTiming(long seed, int featureLevel, UnaryOperator<TestConfig> changes) {
         return new SimEnsemble(
-                seed, SimBounds.WIDE, changes.apply(settings(SimBounds.WIDE)).build());
+                seed, SimBounds.WIDE, changes.apply(settings(SimBounds.WIDE)).build(), featureLevel);
     }
 
     private static TestConfig settings(SimBounds bounds) {
@@ -110,10 +119,15 @@ public final class SimEnsemble {
     }
 
     SimEnsemble(long seed, SimBounds bounds) {
-        this(seed, bounds, config(bounds));
+        this(seed, bounds, FeatureLevel.KNOWN);
     }
 
-    private SimEnsemble(long seed, SimBounds bounds, GroveConfig config) {
+    SimEnsemble(long seed, SimBounds bounds, int featureLevel) {
+        this(seed, bounds, config(bounds), featureLevel);
+    }
+
+    private SimEnsemble(long seed, SimBounds bounds, GroveConfig config, int featureLevel) {
+        this.featureLevel = featureLevel;
         oracle = new Oracle(bounds);
         random = new Random(seed);
         log = new SimulatedLog(time, random, oracle);

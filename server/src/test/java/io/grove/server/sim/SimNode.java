@@ -39,6 +39,7 @@ public final class SimNode {
                 SimEnsemble.secrets(ensemble.random),
                 new Authenticator("SHA-1", "", List.of()));
         MemberCore started = new MemberCore(id, () -> SimEnsemble.MEMBERS, config, ports);
+        started.beginAt(() -> ensemble.featureLevel);
         ensemble.peers.add(id, started, clock);
         ensemble.digests.begin(id, started, clock);
         ensemble.audit.observe(id.value(), started);

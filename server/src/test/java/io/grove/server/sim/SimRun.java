@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
+import io.grove.command.FeatureLevel;
 import io.grove.command.Result;
 import io.grove.machine.Applied;
 import io.grove.machine.Invariants;
@@ -37,7 +38,12 @@ final class SimRun {
     private final @Nullable SimTenants tenants;
 
     private SimRun(long seed, Sabotage sabotage, boolean hasTenants) {
-        ensemble = new SimEnsemble(seed, SimBounds.of(seed));
+        // Half of the seeds begin at the level of release 0.3.0, and half of those finish the upgrade under faults.
+        int levels = Math.floorMod(seed / 3, 4);
+        ensemble = new SimEnsemble(seed, SimBounds.of(seed), levels < 2 ? FeatureLevel.KNOWN : FeatureLevel.BASELINE);
+        if (levels == 3) {
+            ensemble.time.schedule(() -> ensemble.featureLevel = FeatureLevel.KNOWN, RUN_MS / 2);
+        }
         ensemble.oracle.sabotage = sabotage;
         ensemble.log.roundTripMs(seed % 3 == 0 ? ROUND_TRIP_MS : 0);
         tenants = hasTenants ? new SimTenants(ensemble) : null;

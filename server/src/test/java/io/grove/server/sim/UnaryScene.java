@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
+import io.grove.command.FeatureLevel;
 import io.grove.command.Result;
 import io.grove.replication.MemberId;
 import io.grove.server.config.Settings;
@@ -26,12 +27,16 @@ final class UnaryScene {
     /** Enough simulated time for any call that does not wait. */
     static final long STEP_MS = 300;
 
-    final SimEnsemble ensemble =
-            SimEnsemble.withDefaultTiming(1, config -> config.with(Settings.SESSION_EPHEMERALS_MAX, 100));
+    final SimEnsemble ensemble;
 
     private final List<SimNode> nodes;
 
     UnaryScene() {
+        this(FeatureLevel.KNOWN);
+    }
+
+    UnaryScene(int featureLevel) {
+        ensemble = SimEnsemble.withDefaultTiming(1, featureLevel, config -> config.with(Settings.SESSION_EPHEMERALS_MAX, 100));
         ensemble.time.advance(2_000);
         nodes = ensemble.nodes().stream()
                 .sorted(Comparator.comparing(node -> !ensemble.leads(node)))

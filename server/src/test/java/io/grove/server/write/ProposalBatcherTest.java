@@ -42,7 +42,7 @@ class ProposalBatcherTest {
     private final ProposalBatcher batcher = new ProposalBatcher(
             new LogClock(time),
             latency,
-            new StateGate(() -> state, new StateLimit(Long.MAX_VALUE), new BootstrapPolicy("")),
+            new LogEntrance(() -> state, new StateLimit(Long.MAX_VALUE), new BootstrapPolicy("")),
             time,
             time,
             new ProposalBatcher.Limits(COMMANDS_MAX, QUEUE_MAX, BYTES_MAX));

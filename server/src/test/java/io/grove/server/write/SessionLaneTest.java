@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
+import io.grove.command.FeatureLevel;
+import io.grove.command.WriteOrigin;
 import io.grove.machine.MachineState;
 import io.grove.replication.Leadership;
 import io.grove.replication.MemberId;
@@ -87,7 +89,7 @@ class SessionLaneTest {
     }
 
     private void write(long number) {
-        lane.write(MachineState.EMPTY, number, Caller.ANONYMOUS, new Command.Barrier(), applied -> {});
+        lane.write(MachineState.EMPTY, number, Caller.ANONYMOUS, new Command.Barrier(), WriteOrigin.NONE, applied -> {});
     }
 
     private Forwarder toAnotherMember() {
@@ -112,11 +114,11 @@ class SessionLaneTest {
         ProposalBatcher batcher = new ProposalBatcher(
                 new LogClock(time),
                 time,
-                new StateGate(() -> MachineState.EMPTY, new StateLimit(Long.MAX_VALUE), new BootstrapPolicy("")),
+                new LogEntrance(() -> MachineState.EMPTY, new StateLimit(Long.MAX_VALUE), new BootstrapPolicy("")),
                 time,
                 time,
                 new ProposalBatcher.Limits(1, 1, Integer.MAX_VALUE));
-        Forwarder forwarder = new Forwarder(new MemberId("m1"), batcher, peers, () -> {}, () -> false);
+        Forwarder forwarder = new Forwarder(new MemberId("m1"), batcher, peers, () -> {}, () -> false, () -> FeatureLevel.KNOWN);
         forwarder.leadershipChanged(new Leadership(1, Optional.of(new MemberId("m2")), false));
         return forwarder;
     }

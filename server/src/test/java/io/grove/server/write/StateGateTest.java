@@ -25,6 +25,7 @@ import io.grove.tree.ZnodePath;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -43,7 +44,7 @@ class StateGateTest {
 
     private MachineState state = MachineState.EMPTY;
     private final StateLimit limit = new StateLimit(LIMIT);
-    private final StateGate gate = new StateGate(() -> state, limit, new BootstrapPolicy(""));
+    private final LogEntrance gate = new LogEntrance(() -> state, limit, new BootstrapPolicy(""));
     private final ArrayDeque<Proposed> log = new ArrayDeque<>();
     private long lastNumber;
 
@@ -126,7 +127,7 @@ class StateGateTest {
         applyAll();
         Command.Create contender =
                 new Command.Create("/lock-", null, CreateMode.EPHEMERAL_SEQUENTIAL, new SessionId(state.zxid()));
-        CommandEnvelope conditional = envelope(ContenderCreates.conditional(contender, state.zxid()));
+        CommandEnvelope conditional = envelope(contender.withSeenZxid(OptionalLong.of(state.zxid())));
         pass(List.of(conditional));
         log.remove().applied().completeExceptionally(new ProposalException(ProposalException.Reason.CLOSED, "unknown"));
 

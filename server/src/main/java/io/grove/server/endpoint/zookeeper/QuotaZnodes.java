@@ -73,7 +73,7 @@ public final class QuotaZnodes {
             case Command.Check _, Command.CheckNotExists _, Command.ReadStat _, Command.ReadData _ -> null;
             case Command.ReadChildren _, Command.OpenSession _, Command.AttachSession _, Command.CloseSession _ -> null;
             case Command.Linger _, Command.JoinTenant _, Command.Reap _, Command.PublishConfig _ -> null;
-            case Command.ReplaceSessionSecret _ -> null;
+            case Command.ReplaceSessionSecret _, Command.Rejected _ -> null;
             case Command.RaiseFeatureLevel _, Command.ChangeAccess _, Command.Move _, Command.MoveTenant _ -> null;
             case Command.Barrier _ -> null;
         };

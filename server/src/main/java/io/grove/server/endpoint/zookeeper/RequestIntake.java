@@ -1,7 +1,6 @@
 package io.grove.server.endpoint.zookeeper;
 
 import io.grove.command.Command;
-import io.grove.command.StateFull;
 import io.grove.server.config.Settings;
 import io.grove.server.config.ZooKeeperSettings;
 import io.grove.server.endpoint.EndpointServices;
@@ -334,7 +333,7 @@ final class RequestIntake {
         if (!(reply instanceof Rejection rejection) || rejection.reason() != RejectionReason.QUOTA_EXCEEDED) {
             return reply;
         }
-        if (!StateFull.isNamedBy(rejection.metadata())) {
+        if (!Command.Rejected.namesStateLimit(rejection.metadata())) {
             String path = inProgress.paths().get(Math.max(0, rejection.failedOperation()));
             endpoint.connections().quotaRejected(topName(path));
         }

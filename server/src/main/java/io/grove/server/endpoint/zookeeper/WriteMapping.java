@@ -65,7 +65,7 @@ final class WriteMapping {
             case Command.Multi _, Command.Check _, Command.CheckNotExists _, Command.ReadStat _ -> "";
             case Command.ReadData _, Command.ReadChildren _, Command.OpenSession _, Command.AttachSession _ -> "";
             case Command.CloseSession _, Command.Linger _, Command.JoinTenant _, Command.Reap _ -> "";
-            case Command.ReplaceSessionSecret _ -> "";
+            case Command.ReplaceSessionSecret _, Command.Rejected _ -> "";
             case Command.PublishConfig _, Command.RaiseFeatureLevel _, Command.ChangeAccess _, Command.Move _ -> "";
             case Command.MoveTenant _, Command.Barrier _ -> "";
         };

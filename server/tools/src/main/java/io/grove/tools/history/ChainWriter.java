@@ -61,6 +61,9 @@ final class ChainWriter implements Replay.Listener, AutoCloseable {
     /** The log position at the end of the last written file. */
     private @Nullable Mark written;
 
+    /** The feature level of the last verified state. */
+    private int featureLevel;
+
     private @Nullable Pending pending;
 
     /** The total size of the command files since the first full backup that this writer used. */
@@ -139,7 +142,7 @@ final class ChainWriter implements Replay.Listener, AutoCloseable {
         if (pending == null) {
             PartFile file = PartFile.create(directory.resolve("commands"), OwnerOnly.file());
             try {
-                pending = new Pending(file, new CommandFile(file.out(), ensemble, written), written);
+                pending = new Pending(file, new CommandFile(file.out(), ensemble, written, featureLevel), written);
             } catch (IOException e) {
                 file.close();
                 throw e;
@@ -150,6 +153,7 @@ final class ChainWriter implements Replay.Listener, AutoCloseable {
 
     @Override
     public boolean proven(Mark mark, MachineState state) throws IOException {
+        featureLevel = state.featureLevel();
         if (isLoading) {
             if (base == null) {
                 base = new Base(mark, Files.size(directory.resolve(BackupChain.name(mark))), 0);

@@ -5,6 +5,7 @@ import io.grove.command.Batch;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.command.Expected;
+import io.grove.command.FeatureLevel;
 import io.grove.history.CommandFile;
 import io.grove.history.Mark;
 import io.grove.history.Moment;
@@ -88,7 +89,7 @@ record ModelTimeline(List<MachineState> states, List<Batch> batches) {
 
     byte[] commands(int after, int last) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        try (CommandFile file = new CommandFile(out, ENSEMBLE, mark(after))) {
+        try (CommandFile file = new CommandFile(out, ENSEMBLE, mark(after), FeatureLevel.KNOWN)) {
             for (int index = after + 1; index <= last; index++) {
                 file.entry(index, entry(index));
             }

@@ -1,16 +1,16 @@
-package io.grove.snapshot;
+package io.grove.level2;
 
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Hides the ensemble id in the first chunk of a backup. Earlier versions must be able to restore the backup, and reject
- * every field, item and byte that they do not know. But every inflater skips the five bits between a stored block's
+ * Hides the ensemble id in the first chunk of a backup. Release 0.3.0 must be able to restore the backup, and rejects
+ * every field, item and byte that it does not know. But every inflater skips the five bits between a stored block's
  * header and its length (RFC 1951, 3.2.4). So the deflated bytes begin with 32 empty stored blocks, and in each block
  * these bits are a one and four bits of the id. The chunk's checksum covers them.
  */
-final class EnsembleLabel {
+public final class EnsembleLabel {
     private static final int ZLIB_HEADER_BYTES = 2;
     private static final int BLOCKS = 32;
     private static final int BYTES = 5 * BLOCKS;
@@ -27,7 +27,7 @@ final class EnsembleLabel {
     private EnsembleLabel() {}
 
     /** Inserts the label into deflated bytes, whose array must have space for it, and returns their new length. */
-    static int insert(UUID ensemble, byte[] deflated, int length) {
+    public static int insert(UUID ensemble, byte[] deflated, int length) {
         System.arraycopy(deflated, ZLIB_HEADER_BYTES, deflated, ZLIB_HEADER_BYTES + BYTES, length - ZLIB_HEADER_BYTES);
         ByteBuffer blocks = ByteBuffer.wrap(deflated, ZLIB_HEADER_BYTES, BYTES);
         for (long half : new long[] {ensemble.getMostSignificantBits(), ensemble.getLeastSignificantBits()}) {
@@ -40,7 +40,7 @@ final class EnsembleLabel {
     }
 
     /** The id in deflated bytes; empty if they have no label. */
-    static Optional<UUID> read(byte[] deflated, int length) {
+    public static Optional<UUID> read(byte[] deflated, int length) {
         if (length < ZLIB_HEADER_BYTES + BYTES) {
             return Optional.empty();
         }
