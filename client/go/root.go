@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode/utf8"
 
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
@@ -16,10 +15,7 @@ import (
 
 const aboveRoot = "(above the root) "
 
-var (
-	validRoot      = regexp.MustCompile(`^(/[ -.0-~\x{a0}-\x{d7ff}\x{f900}-\x{ffef}]+)+$`)
-	positionInPath = regexp.MustCompile(`^(?s)(.* at place )([0-9]+)$`)
-)
+var validRoot = regexp.MustCompile(`^(/[ -.0-~\x{a0}-\x{d7ff}\x{f900}-\x{ffef}]+)+$`)
 
 // root is a client's root (chroot), or empty. Only its methods see absolute paths: they rewrite requests, responses and
 // events.
@@ -119,11 +115,6 @@ func (r root) removeFromError(rejection *grovev1.Error) {
 			paths = append(paths, value)
 			rejection.Metadata[name] = r.relative(value)
 		}
-	}
-	parts := positionInPath.FindStringSubmatch(rejection.Message)
-	if parts != nil && paths != nil && rejection.Reason == grovev1.ErrorReason_ERROR_REASON_BAD_ARGUMENTS {
-		position, _ := strconv.Atoi(parts[2])
-		rejection.Message = parts[1] + strconv.Itoa(position-utf8.RuneCountInString(string(r)))
 	}
 	rejection.Message = r.removeFromText(rejection.Message, append(paths, string(r)))
 }

@@ -67,7 +67,7 @@ func TestNoPathLeavesTheRoot(t *testing.T) {
 		}
 	}
 	_, err = client.Get(ctx, "/a//b")
-	says(t, fails(t, err, grove.ErrBadArguments), "path '/a//b' has an empty name at place 3")
+	says(t, fails(t, err, grove.ErrBadArguments), "path '/a//b' has an empty name")
 	_, err = client.Get(ctx, "/a/")
 	says(t, fails(t, err, grove.ErrBadArguments), "path '/a/' ends with '/'")
 	_, err = client.Commit(ctx, grove.OpCheck("/"), grove.OpDeleteTree("/"))

@@ -47,7 +47,7 @@ async def test_no_path_leaves_the_root(ensemble: Ensemble) -> None:
             for request in (Request(create={"path": path}), Request(scan={"path": path})):
                 with pytest.raises(grove.BadArgumentsError):
                     await client.request(request)
-        with pytest.raises(grove.BadArgumentsError, match="path '/a//b' has an empty name at place 3"):
+        with pytest.raises(grove.BadArgumentsError, match="path '/a//b' has an empty name"):
             await client.get("/a//b")
         with pytest.raises(grove.BadArgumentsError, match="path '/a/' ends with '/'"):
             await client.get("/a/")

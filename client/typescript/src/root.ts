@@ -79,9 +79,6 @@ function relativeRejection(root: string, { reason, message, metadata }: Refusal)
     .map((path) => path.replace(/[$()*+.?[\\\]^{|}]/g, "\\$&"));
   const anyPath = new RegExp(`(?<![^ '(])(?!(?<=')/')(?:${known.join("|")})[^ ',:;)]*`, "g");
   let sentence = message.replace(anyPath, (path) => relative(root, path));
-  if (reason === ErrorReason.ERROR_REASON_BAD_ARGUMENTS && paths.length > 0) {
-    sentence = sentence.replace(/(?<= at place )\d+$/, (position) => String(Number(position) - root.length));
-  }
   if (reason === ErrorReason.ERROR_REASON_NO_NODE) {
     sentence += ` (the client's root is ${root})`; // The root itself may be the missing znode.
   }

@@ -44,7 +44,7 @@ void test("no path leaves the root", async () => {
     await assert.rejects(own.create(bad), BadArgumentsError);
     await assert.rejects(async () => own.scan(bad).next(), BadArgumentsError);
   }
-  await assert.rejects(own.get("/a//b"), { message: /path '\/a\/\/b' has an empty name at place 3/ });
+  await assert.rejects(own.get("/a//b"), { message: /path '\/a\/\/b' has an empty name/ });
   await assert.rejects(own.get("/a/"), { message: /path '\/a\/' ends with '\/'/ });
   const metadata = { path: "/", failed_operation: "1" };
   await assert.rejects(own.commit([op.check("/"), op.deleteTree("/")]), { reason: "BAD_ARGUMENTS", metadata });

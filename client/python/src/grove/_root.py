@@ -52,8 +52,6 @@ def _remove_from_error(root: str, error: common_pb2.Error) -> None:
     known = "|".join(map(re.escape, sorted({*paths.values(), root, "/"}, key=len, reverse=True)))
     any_path = rf"(?<![^ '(])(?!(?<=')/')(?:{known})[^ ',:;)]*"
     text = re.sub(any_path, lambda path: _relative(root, path[0]), error.message)
-    if error.reason == common_pb2.ERROR_REASON_BAD_ARGUMENTS and paths:
-        text = re.sub(r"(?<= at place )[0-9]+\Z", lambda position: str(int(position[0]) - len(root)), text)
     if error.reason == common_pb2.ERROR_REASON_NO_NODE:  # The missing znode may be the root itself.
         text += f" (the client's root is {root})"
     error.message = text

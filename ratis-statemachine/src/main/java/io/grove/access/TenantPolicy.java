@@ -105,18 +105,25 @@ public record TenantPolicy(AccessTable table, Tenant tenant) {
                 conflicts.add("the role " + role.getKey());
             }
         }
-        part.users().forEach((name, secrets) -> {
-            List<Secret> own = table.users().get(name);
-            if (own != null && !hashes(own).equals(hashes(secrets))) {
-                conflicts.add("the user " + name + " with other secrets");
-            }
-        });
+        conflictingUsers(part).forEach(name -> conflicts.add("the user " + name + " with other secrets"));
         within(table.paths()).forEach((path, mode) -> {
             if (!part.paths().containsKey(path)) {
                 conflicts.add("the closed path " + path);
             }
         });
         return conflicts;
+    }
+
+    /** The users of the tenant's policy part that this policy has with other secrets. */
+    public List<String> conflictingUsers(AccessTable part) {
+        List<String> names = new ArrayList<>();
+        part.users().forEach((name, secrets) -> {
+            List<Secret> own = table.users().get(name);
+            if (own != null && !hashes(own).equals(hashes(secrets))) {
+                names.add(name);
+            }
+        });
+        return names;
     }
 
     private static List<String> hashes(List<Secret> secrets) {

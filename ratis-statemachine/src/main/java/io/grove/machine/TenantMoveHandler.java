@@ -11,6 +11,7 @@ import io.grove.access.Tenant;
 import io.grove.access.TenantPolicy;
 import io.grove.command.Command;
 import io.grove.command.ErrorCode;
+import io.grove.command.Explanation;
 import io.grove.command.Feature;
 import io.grove.command.MoveEdit;
 import io.grove.command.Result;
@@ -160,11 +161,11 @@ final class TenantMoveHandler implements Handler<Command.MoveTenant> {
         }
         if (!conflicts.isEmpty()) {
             int named = Math.min(conflicts.size(), NAMED_CONFLICTS_MAX);
-            return rejected(
-                    draft,
-                    ErrorCode.NODE_EXISTS,
-                    "the destination has " + String.join(", ", conflicts.subList(0, named))
-                            + (named < conflicts.size() ? ", and more" : ""));
+            Explanation why = Explanation.of("the destination has " + String.join(", ", conflicts.subList(0, named))
+                    + (named < conflicts.size() ? ", and more" : ""));
+            List<String> users = policy.conflictingUsers(part);
+            return new Rejection(ErrorCode.NODE_EXISTS, users.isEmpty() ? why : why.with("user", users.getFirst()))
+                    .at(draft, "");
         }
         draft.skipBeyond(move.number());
         List<AccessEdit> edits = new ArrayList<>(policy.arrival(part));

@@ -44,17 +44,17 @@ final class PathRules {
         char c = path.charAt(offset);
         if (isForbidden(c)) {
             throw new IllegalArgumentException(String.format(
-                    "path has the forbidden character U+%04X at place %d", path.codePointAt(offset), offset));
+                    "path has the forbidden character U+%04X after '%s'", path.codePointAt(offset), path.substring(0, offset)));
         }
     }
 
     private static void checkName(String path, int start, int end) {
         int length = end - start;
         if (length == 0) {
-            throw new IllegalArgumentException("path '" + path + "' has an empty name at place " + start);
+            throw new IllegalArgumentException("path '" + path + "' has an empty name");
         }
         if (length <= 2 && path.charAt(start) == '.' && path.charAt(end - 1) == '.') {
-            throw new IllegalArgumentException("path '" + path + "' has a relative name at place " + start);
+            throw new IllegalArgumentException("path '" + path + "' has a relative name");
         }
     }
 

@@ -133,7 +133,7 @@ final class LogCodecTest {
         assertRejected(
                 batch(operation(OperationEntry.newBuilder()
                         .setDelete(DeleteEntry.newBuilder().setPath("/a//b")))),
-                "bad path in DeleteEntry: path '/a//b' has an empty name at place 3");
+                "bad path in DeleteEntry: path '/a//b' has an empty name");
         assertRejected(
                 batch(EnvelopeEntry.newBuilder().setMove(MoveEntry.newBuilder().setStep(-1))),
                 "step -1 in MoveEntry is not positive");

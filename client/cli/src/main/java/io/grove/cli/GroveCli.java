@@ -61,6 +61,9 @@ public final class GroveCli implements ClientSource {
     /** The command did not finish because its output pipe was closed. Shells report SIGPIPE with this code. */
     public static final int READER_GONE = 141;
 
+    /** The entry of an error's metadata which shows that the server has sent a bare gRPC status, and no Grove error. */
+    private static final String GRPC_STATUS = "grpc_status";
+
     private static final CommandTable COMMANDS = loadCommands();
 
     private final Consumer<Thread> shutdownHooks;
@@ -251,8 +254,7 @@ public final class GroveCli implements ClientSource {
             case REQUEST_TIMEOUT, TLS_FAILED, OUTCOME_UNKNOWN, SESSION_EXPIRED, NO_LEADER, ISSUER_UNAVAILABLE, CLOSED ->
                 NO_CONNECTION;
             // A server that is not a member has rejected nothing, and scripts take code 1 for "does not exist".
-            case UNIMPLEMENTED ->
-                String.valueOf(failure.getMessage()).contains("no valid answer") ? NO_CONNECTION : REFUSED;
+            case UNIMPLEMENTED -> failure.metadata().containsKey(GRPC_STATUS) ? NO_CONNECTION : REFUSED;
             case INTERNAL -> INTERNAL;
             default -> REFUSED;
         };

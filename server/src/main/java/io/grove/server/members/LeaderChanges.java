@@ -147,7 +147,7 @@ final class LeaderChanges {
             return calls.describe(peerAddress).get(PROBE_MS, TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof ChangeRejectedException rejected
-                    ? rejected
+                    ? withJoinAdvice(rejected)
                     : new ChangeRejectedException(RejectionReason.INTERNAL, String.valueOf(e.getCause()));
         } catch (TimeoutException e) {
             throw new ChangeRejectedException(
@@ -156,6 +156,14 @@ final class LeaderChanges {
             Thread.currentThread().interrupt();
             throw new ChangeRejectedException(RejectionReason.NO_LEADER, "this member is stopping");
         }
+    }
+
+    private static ChangeRejectedException withJoinAdvice(ChangeRejectedException rejected) {
+        return rejected.problem() == ChangeRejectedException.CallProblem.NO_ANSWER
+                ? new ChangeRejectedException(
+                        rejected.rejection().reason(),
+                        rejected.getMessage() + ": is it running, and was it started with join=true?")
+                : rejected;
     }
 
     private Membership promote(MemberId id, ChangeOrder order) throws ChangeRejectedException {

@@ -5,9 +5,6 @@ import java.util.concurrent.CompletableFuture;
 
 /** Calls to other members. Thread-safe; does not block. */
 public interface MemberCalls {
-    /** The prefix of a failure's message if TLS caused it. */
-    String TLS_FAILED = "TLS failed with peer address ";
-
     /**
      * Asks the member at an address to describe itself.
      *

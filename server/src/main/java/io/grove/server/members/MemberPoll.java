@@ -109,7 +109,7 @@ final class MemberPoll {
                         Reason.OTHER_CLUSTER, rejected.rejection().message());
             }
             if (e.getCause() instanceof ChangeRejectedException rejected
-                    && rejected.rejection().message().startsWith(MemberCalls.TLS_FAILED)) {
+                    && rejected.problem() == ChangeRejectedException.CallProblem.TLS) {
                 tlsFailure = "; " + rejected.rejection().message();
             }
             return null;

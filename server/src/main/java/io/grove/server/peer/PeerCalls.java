@@ -38,6 +38,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Calls to members, and to addresses whose owner is not known yet. A connection stays open only while it is used,
@@ -51,8 +52,6 @@ public final class PeerCalls implements MemberCalls, AutoCloseable {
 
     private static final long DESCRIBE_MS = 3_000;
     private static final long SEARCH_MS = 5_000;
-    private static final String NO_RESPONSE = "no member answers at peer address ";
-    private static final String JOIN_HINT = ": is it running, and was it started with join=true?";
     /** Time allowed beyond the catch-up timeout: for the log write, an election and a leadership transfer. */
     private static final long CHANGE_EXTRA_MS = 30_000;
 
@@ -238,20 +237,29 @@ public final class PeerCalls implements MemberCalls, AutoCloseable {
             return new ChangeRejectedException(
                     RejectionReason.BAD_ARGUMENTS, "rejected at " + peerAddress + ": " + status.getDescription());
         }
-        return new ChangeRejectedException(RejectionReason.MEMBER_NOT_READY, problem(peerAddress, status));
+        String tls = tlsProblem(status);
+        return tls == null
+                ? new ChangeRejectedException(
+                        RejectionReason.MEMBER_NOT_READY,
+                        "no member answers at peer address " + peerAddress + " (" + networkProblem(status) + ")",
+                        ChangeRejectedException.CallProblem.NO_ANSWER)
+                : new ChangeRejectedException(
+                        RejectionReason.MEMBER_NOT_READY,
+                        "TLS failed with peer address " + peerAddress + ": " + tls,
+                        ChangeRejectedException.CallProblem.TLS);
     }
 
-    private static String problem(String peerAddress, Status status) {
+    private static @Nullable String tlsProblem(Status status) {
         Throwable cause = status.getCause();
         // Netty attaches the handshake's failure to a closed connection as a suppressed exception.
         if (cause != null
                 && (TlsFailure.isTlsError(cause)
                         || Stream.of(cause.getSuppressed()).anyMatch(TlsFailure::isTlsError))) {
-            return TLS_FAILED + peerAddress + ": " + TlsFailure.reason(cause);
+            return TlsFailure.reason(cause);
         }
         return status.getCode() == Status.Code.PERMISSION_DENIED
-                ? TLS_FAILED + peerAddress + ": it requires TLS, so set peer.tls.mode=required on both members"
-                : NO_RESPONSE + peerAddress + " (" + networkProblem(status) + ")" + JOIN_HINT;
+                ? "it requires TLS, so set peer.tls.mode=required on both members"
+                : null;
     }
 
     private static String networkProblem(Status status) {
@@ -265,12 +273,11 @@ public final class PeerCalls implements MemberCalls, AutoCloseable {
         return root == null || root.getMessage() == null ? status.getCode().toString() : root.getMessage();
     }
 
-    /** Why a call to a member of the ensemble has failed, without the advice for a member that is to be added. */
+    /** Why a call to a member of the ensemble has failed. */
     public static String reason(Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        String message = cause instanceof ChangeRejectedException rejected
+        return cause instanceof ChangeRejectedException rejected
                 ? rejected.rejection().message()
                 : String.valueOf(cause);
-        return message.replace(JOIN_HINT, "");
     }
 }

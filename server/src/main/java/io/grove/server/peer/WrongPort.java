@@ -1,6 +1,7 @@
 package io.grove.server.peer;
 
 import com.google.protobuf.Empty;
+import io.grove.api.internal.net.PeerPortAdvice;
 import io.grove.peer.v1.PeerProto;
 import io.grove.replication.Member;
 import io.grove.replication.Recognition;
@@ -32,8 +33,9 @@ final class WrongPort extends HandlerRegistry {
     /** Ends a call with the status by which all client libraries recognize another kind of server. */
     <Q> ServerCall.Listener<Q> reject(ServerCall<Q, ?> call) {
         Member self = recognition.handshake().sender().member();
-        String advice = "this is a peer port, which serves only members; the client port is " + self.clientAddress();
-        call.close(Status.UNIMPLEMENTED.withDescription(advice), new Metadata());
+        Metadata trailers = new Metadata();
+        trailers.put(PeerPortAdvice.CLIENT_ADDRESS, self.clientAddress());
+        call.close(Status.UNIMPLEMENTED.withDescription(PeerPortAdvice.text(self.clientAddress())), trailers);
         return new ServerCall.Listener<>() {};
     }
 

@@ -22,7 +22,7 @@ public final class PathSyntax {
                 start = i + 1;
             } else if (isForbidden(path.charAt(i))) {
                 throw new IllegalArgumentException(
-                        String.format("path has the forbidden character U+%04X at place %s", path.codePointAt(i), i));
+                        String.format("path has the forbidden character U+%04X after '%s'", path.codePointAt(i), path.substring(0, i)));
             }
         }
     }
@@ -30,10 +30,10 @@ public final class PathSyntax {
     private static void checkName(String path, int start, int end) {
         String name = path.substring(start, end);
         if (name.isEmpty()) {
-            throw new IllegalArgumentException("path '" + path + "' has an empty name at place " + start);
+            throw new IllegalArgumentException("path '" + path + "' has an empty name");
         }
         if (name.equals(".") || name.equals("..")) {
-            throw new IllegalArgumentException("path '" + path + "' has a relative name at place " + start);
+            throw new IllegalArgumentException("path '" + path + "' has a relative name");
         }
     }
 

@@ -1,5 +1,7 @@
 package io.grove.client.internal.transport;
 
+import io.grove.api.internal.net.PeerPortAdvice;
+import io.grpc.Metadata;
 import io.grpc.Status;
 import java.net.UnknownHostException;
 import java.nio.channels.ClosedChannelException;
@@ -13,15 +15,12 @@ final class NetworkFailure {
     private static final String NO_VALID_ANSWER =
             "gave no valid answer: is it a running, up-to-date member, at its client port?";
 
-    /** The beginning of a member's response to a call at its peer port. */
-    private static final String PEER_PORT = "this is a peer port";
-
     private NetworkFailure() {}
 
     /** Describes the status UNIMPLEMENTED as the rest of a sentence about the member. */
-    static String explainUnimplemented(Status status) {
-        String description = Objects.requireNonNullElse(status.getDescription(), "");
-        return description.startsWith(PEER_PORT) ? "gave no valid answer: " + description : NO_VALID_ANSWER;
+    static String explainUnimplemented(@Nullable Metadata trailers) {
+        String clientAddress = trailers == null ? null : trailers.get(PeerPortAdvice.CLIENT_ADDRESS);
+        return clientAddress == null ? NO_VALID_ANSWER : "gave no valid answer: " + PeerPortAdvice.text(clientAddress);
     }
 
     /** Describes the failure as the rest of a sentence about the member; null if it is not a common failure. */

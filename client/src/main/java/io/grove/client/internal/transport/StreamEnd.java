@@ -11,6 +11,7 @@ import io.grove.client.internal.request.ErrorMapping;
 import io.grove.client.internal.request.RootMapping;
 import io.grpc.Status;
 import io.grpc.protobuf.StatusProto;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,8 +75,10 @@ public record StreamEnd(GroveException error, String cluster, boolean isBreak) {
             return ofNetwork(network);
         }
         if (status.getCode() == Status.Code.UNIMPLEMENTED) {
-            String message = NetworkFailure.explainUnimplemented(status);
-            return new StreamEnd(new GroveException(Reason.UNIMPLEMENTED, message), "", true);
+            String message = NetworkFailure.explainUnimplemented(Status.trailersFromThrowable(failure));
+            GroveException.Facts facts =
+                    GroveException.Facts.of(Map.of("grpc_status", status.getCode().name()));
+            return new StreamEnd(new GroveException(Reason.UNIMPLEMENTED, message, facts), "", true);
         }
         Reason reason = switch (status.getCode()) {
             case UNAVAILABLE, CANCELLED -> Reason.REQUEST_TIMEOUT;

@@ -2,8 +2,10 @@ package io.grove.client.internal.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.api.internal.net.PeerPortAdvice;
 import io.grove.client.GroveException.Reason;
 import io.grove.client.MemberAddress;
+import io.grpc.Metadata;
 import io.grpc.Status;
 import org.junit.jupiter.api.Test;
 
@@ -22,11 +24,13 @@ class StreamEndTest {
     @Test
     void responseOfAPeerPortIsPassedOn() {
         String advice = "this is a peer port, which serves only members; the client port is m1:4101";
+        Metadata trailers = new Metadata();
+        trailers.put(PeerPortAdvice.CLIENT_ADDRESS, "m1:4101");
 
-        StreamEnd end =
-                StreamEnd.of(Status.UNIMPLEMENTED.withDescription(advice).asRuntimeException());
+        StreamEnd end = StreamEnd.of(Status.UNIMPLEMENTED.asRuntimeException(trailers))
+                .at(MemberAddress.parse("m1:4102"));
 
-        assertThat(end.at(MemberAddress.parse("m1:4102")).error())
-                .hasMessage("member m1:4102 gave no valid answer: " + advice);
+        assertThat(end.error()).hasMessage("member m1:4102 gave no valid answer: " + advice);
+        assertThat(end.error().metadata()).containsEntry("grpc_status", "UNIMPLEMENTED");
     }
 }

@@ -170,6 +170,7 @@ public final class Standing {
             return toStop("stop the servers " + followers + ", but not yet the leader " + leader, runningFollowers);
         }
         return Instruction.toLeaveRunning(
+                Instruction.Kind.OBSTACLE,
                 hasEnoughDirectories || (getsProposals && !voters.mayCommitWithout(followers))
                         ? "do not stop ZooKeeper: the servers " + unknown() + " do not answer, and may still vote."
                                 + " Start them, or repeat the command with --stopped if you know that they are stopped"
@@ -186,7 +187,7 @@ public final class Standing {
             return toStop(
                     STOP_REST + (voters.mayCommitWithout(stopped()) ? "" : ": it can no longer write"), running());
         }
-        return Instruction.toLeaveRunning("do not stop the rest of ZooKeeper: "
+        return Instruction.toLeaveRunning(Instruction.Kind.OBSTACLE_IN_OUTAGE, "do not stop the rest of ZooKeeper: "
                 + (unknown().isEmpty()
                         ? "the leader stepped down before it answered"
                         : "the servers " + unknown() + " were not seen to stop (see --stopped)")
@@ -195,7 +196,7 @@ public final class Standing {
 
     private Instruction toStop(String text, List<Voters.Server> servers) {
         return new Instruction(
-                text, servers, servers.subList(0, Math.max(0, running().size() - quorumSize())));
+                Instruction.Kind.STOP, text, servers, servers.subList(0, Math.max(0, running().size() - quorumSize())));
     }
 
     private List<Voters.Server> running() {

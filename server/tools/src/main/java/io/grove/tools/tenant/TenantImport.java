@@ -122,7 +122,7 @@ final class TenantImport {
         try {
             return to.apply(new Command.MoveTenant(step, name, mark, skipped, "", edits, List.of()));
         } catch (GroveException e) {
-            if (!String.valueOf(e.getMessage()).contains("with other secrets")) {
+            if (!e.metadata().containsKey("user")) {
                 throw e;
             }
             throw new GroveException(
