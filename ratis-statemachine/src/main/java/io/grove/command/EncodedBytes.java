@@ -12,6 +12,9 @@ final class EncodedBytes {
     /** An upper bound for the bytes of all numbers, protobuf tags and lengths in one envelope, command or operation. */
     static final int FIELDS = 96;
 
+    /** An upper bound for the tags and lengths of one fact. */
+    private static final int FACT_FIELDS = 12;
+
     /** Most bytes that a UTF-16 unit takes in UTF-8. */
     private static final int UTF8_BYTES_MAX = 3;
 
@@ -49,9 +52,9 @@ final class EncodedBytes {
     }
 
     static long of(Explanation explanation) {
-        long bytes = ofText(explanation.text());
+        long bytes = (long) UTF8_BYTES_MAX * explanation.text().length();
         for (Explanation.Fact fact : explanation.facts()) {
-            bytes += ofText(fact.name() + fact.value());
+            bytes += FACT_FIELDS + (long) UTF8_BYTES_MAX * (fact.name() + fact.value()).length();
         }
         return bytes;
     }

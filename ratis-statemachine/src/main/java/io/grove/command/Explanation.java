@@ -15,7 +15,7 @@ public record Explanation(String text, List<Fact> facts) {
     public static final Explanation NONE = new Explanation("", List.of());
 
     /** The most characters that a {@link #shortened} explanation has in its text and facts together. */
-    public static final int SHORT_CHARS_MAX = 768;
+    public static final int SHORT_CHARS_MAX = 512;
 
     /** The most facts of a {@link #shortened} explanation. */
     public static final int SHORT_FACTS_MAX = 8;

@@ -11,7 +11,7 @@ import io.grove.server.config.HistorySettings;
 import io.grove.server.config.MemberAddress;
 import io.grove.server.config.Settings;
 import io.grove.server.members.Newcomer;
-import io.grove.server.pipeline.RequestPipeline;
+import io.grove.server.pipeline.checks.RequestRules;
 import java.util.List;
 import java.util.function.LongSupplier;
 
@@ -69,7 +69,7 @@ final class CoreSettings {
     static int loggedRequestBytesMax(GroveConfig config) {
         return Math.max(
                 config.get(Settings.REQUEST_BYTES_MAX),
-                RatisSettings.Log.DEFAULT.batchBytesMax() - RequestPipeline.ENVELOPE_BYTES_MAX);
+                RatisSettings.Log.DEFAULT.batchBytesMax() - RequestRules.ENVELOPE_BYTES_MAX);
     }
 
     private static RatisSettings.Storage storage(GroveConfig config, LongSupplier clock) {
@@ -82,7 +82,7 @@ final class CoreSettings {
                         config.get(Settings.DISK_FREE_MIN),
                         config.get(Settings.DISK_STALL_MAX),
                         (needed, wanted) -> AuditReserve.release(config, needed, wanted)),
-                log.withBatchBytesMax(loggedRequestBytesMax(config) + RequestPipeline.ENVELOPE_BYTES_MAX)
+                log.withBatchBytesMax(loggedRequestBytesMax(config) + RequestRules.ENVELOPE_BYTES_MAX)
                         .keeping(
                                 Math.min(config.get(Settings.LOG_ENTRIES_KEPT), snapshotEntries),
                                 config.get(Settings.LOG_BYTES_KEPT)),

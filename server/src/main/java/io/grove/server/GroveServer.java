@@ -12,11 +12,11 @@ import io.grove.server.config.MemberAddress;
 import io.grove.server.config.OpenPort;
 import io.grove.server.config.Settings;
 import io.grove.server.config.ZooKeeperSettings;
-import io.grove.server.digest.DigestExchange;
+import io.grove.server.digest.MemberReports;
 import io.grove.server.endpoint.ConnectionLimit;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.EndpointTls;
-import io.grove.server.pipeline.CorePorts;
+import io.grove.server.pipeline.checks.CorePorts;
 import io.grove.server.security.Authenticator;
 import io.grove.server.security.CertificateMonitor;
 import io.grove.server.security.SessionSecret;
@@ -276,9 +276,9 @@ public final class GroveServer implements AutoCloseable {
         return replication.readiness().notReadyReason();
     }
 
-    /** The feature levels that the members' versions support, see {@link DigestExchange#knownFeatureLevels}. */
+    /** The feature levels that the members' versions support, see {@link MemberReports#knownFeatureLevels}. */
     Map<MemberId, Integer> knownFeatureLevels() {
-        return replication.digests().knownFeatureLevels();
+        return replication.digests().reports().knownFeatureLevels();
     }
 
     /**

@@ -97,7 +97,7 @@ final class MemberGauges {
         count(meters, ServerMeter.HISTORY_STATES, CoreCounts::historyStates);
         count(meters, ServerMeter.HISTORY_STATES_BYTES, CoreCounts::historyStatesBytes);
         count(meters, ServerMeter.PINNED_STATES, CoreCounts::pinnedStates);
-        meters.gauge(ServerMeter.WATCH_STREAMS, core.pipeline()::watchStreamCount);
+        meters.gauge(ServerMeter.WATCH_STREAMS, core.pipeline().streams()::watchStreamCount);
         meters.gauge(ServerMeter.SESSIONS, () -> core.state().sessions().clientCount());
         meters.gauge(ServerMeter.EXPIRY_DELAYED, () -> core.isExpiryDelayed() ? 1 : 0);
         meters.gauge(ServerMeter.ZNODES, () -> core.state().tree().znodeCount());
@@ -114,8 +114,8 @@ final class MemberGauges {
             Tags tags = Tags.of("role", role.name().toLowerCase(Locale.ROOT));
             meters.gauge(ServerMeter.ROLE, tags, () -> log.status().role() == role ? 1 : 0);
         }
-        meters.gauge(ServerMeter.DIGEST_AGREED_ZXID, digests::agreedZxid);
-        meters.gauge(ServerMeter.MEMBERS_DIFFERING, digests::differingCount);
+        meters.gauge(ServerMeter.DIGEST_AGREED_ZXID, digests.divergence()::agreedZxid);
+        meters.gauge(ServerMeter.MEMBERS_DIFFERING, digests.divergence()::differingCount);
         meters.gauge(ServerMeter.FEATURE_LEVEL, () -> core.state().featureLevel());
         meters.gauge(ServerMeter.LEADER_SILENCE, () -> silenceSeconds(log.status()));
         meters.gauge(ServerMeter.APPLY_LAG, () -> lag(log.status()));

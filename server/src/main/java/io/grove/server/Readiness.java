@@ -74,7 +74,7 @@ final class Readiness implements Probe {
         if (!core.isInContact()) {
             return "no contact with a leader" + mismatch();
         }
-        return isListening ? digests.doubt() : "its client ports are not open yet";
+        return isListening ? digests.divergence().doubt() : "its client ports are not open yet";
     }
 
     /** A recent rejection of a peer, which may be why this member makes no progress; empty if there is none. */

@@ -15,8 +15,8 @@ import io.grove.server.digest.MemberFacts;
 import io.grove.server.members.ConfigText;
 import io.grove.server.peer.DigestGrpcService;
 import io.grove.server.peer.PeerDigests;
-import io.grove.server.pipeline.CorePorts;
 import io.grove.server.pipeline.MemberCore;
+import io.grove.server.pipeline.checks.CorePorts;
 import io.grove.server.time.ClockSkew;
 import io.grove.server.time.Scheduler;
 import io.grove.server.time.Ticker;
@@ -75,13 +75,13 @@ final class Replication implements AutoCloseable {
                 () -> Divergence.ensemble(log, log),
                 knownFeatureLevel,
                 log::quarantine);
-        core.stateLimit().follow(digests::smallestStateLimit);
-        core.pipeline().followRequestLimit(digests::smallestRequestLimit);
+        core.stateLimit().follow(digests.reports()::smallestStateLimit);
+        core.pipeline().followRequestLimit(digests.reports()::smallestRequestLimit);
         digestService = new DigestGrpcService(
                 () -> log.groupId().toString(),
                 marks,
                 () -> facts(config),
-                digests::listeners,
+                digests.reports()::listeners,
                 digests::otherLoadChanged,
                 ticker);
         membership = new MembershipParts(
@@ -98,12 +98,12 @@ final class Replication implements AutoCloseable {
 
     private MemberFacts facts(GroveConfig config) {
         return new MemberFacts(
-                digests.ownFeatureLevel(),
+                digests.reports().ownFeatureLevel(),
                 config.get(Settings.STATE_BYTES_MAX),
                 CoreSettings.loggedRequestBytesMax(config),
                 config.get(Settings.ZONE),
                 readiness.probe().isGood(),
-                digests.ownLoads());
+                digests.reports().ownLoads());
     }
 
     MemberCore core() {
@@ -157,7 +157,7 @@ final class Replication implements AutoCloseable {
     /** Starts the components that need the peer port. */
     void peerPortOpened() {
         membership.newcomer().portOpened();
-        digests.maintain(core.pipeline().reserves().byResource());
+        digests.reports().maintain(core.pipeline().reserves().byResource());
         // Starts the first digest exchange with the other members at once, because token validation waits for it.
         scheduler.schedule(digests::tick, 0);
         scheduler.repeat(digests::tick, Divergence.PERIOD_MS);

@@ -7,7 +7,7 @@ import io.grove.server.http.HttpRejection;
 import io.grove.server.http.HttpReply;
 import io.grove.server.http.HttpRequestHead;
 import io.grove.server.http.PageGuard;
-import io.grove.server.pipeline.Credentials;
+import io.grove.server.pipeline.checks.Credentials;
 import io.grove.server.security.CertificateIdentity;
 import io.grove.server.security.ClientAuth;
 import io.grove.tree.Caller;

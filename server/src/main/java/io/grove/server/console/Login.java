@@ -1,6 +1,6 @@
 package io.grove.server.console;
 
-import io.grove.server.pipeline.Proof;
+import io.grove.server.pipeline.checks.Proof;
 import io.grove.tree.Caller;
 import io.grove.tree.Identity;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.grove.server.console;
 
-import io.grove.server.pipeline.Proof;
+import io.grove.server.pipeline.checks.Proof;
 import io.grove.server.security.SessionSecret;
 import io.grove.server.shares.Owner;
 import io.grove.server.shares.Shares;

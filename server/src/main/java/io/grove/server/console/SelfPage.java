@@ -9,7 +9,7 @@ import io.grove.server.config.Settings;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.http.HttpReply;
 import io.grove.server.pipeline.MemberCore;
-import io.grove.server.pipeline.Proof;
+import io.grove.server.pipeline.checks.Proof;
 import io.grove.server.read.Viewer;
 import io.grove.server.read.Visibility;
 import io.grove.tree.Caller;

@@ -8,7 +8,7 @@ import io.grove.access.PathMode;
 import io.grove.api.internal.undelete.UndeleteRules;
 import io.grove.machine.MachineState;
 import io.grove.server.history.KeptState;
-import io.grove.server.pipeline.RequestPipeline;
+import io.grove.server.pipeline.checks.RequestRules;
 import io.grove.tree.Acl;
 import io.grove.tree.AclEntry;
 import io.grove.tree.FirstNumbers;
@@ -135,7 +135,7 @@ final class Undeletion {
         if (top.kind() == NodeKind.EPHEMERAL) {
             return Obstacle.EPHEMERAL;
         }
-        if (top.descendants() >= RequestPipeline.COMMIT_OPERATIONS_MAX || top.descendantBytes() > bytesLeft) {
+        if (top.descendants() >= RequestRules.COMMIT_OPERATIONS_MAX || top.descendantBytes() > bytesLeft) {
             return Obstacle.TOO_LARGE;
         }
         Obstacle obstacle = add(topPath, top);

@@ -8,7 +8,7 @@ import io.grove.server.audit.ProtectedRecords;
 import io.grove.server.audit.TenantRecords;
 import io.grove.server.members.ChangeRejectedException;
 import io.grove.server.members.MemberChange;
-import io.grove.server.pipeline.PasswordRejections;
+import io.grove.server.pipeline.checks.PasswordRejections;
 import io.grove.server.read.Visibility;
 import io.grove.server.request.Operation;
 import io.grove.server.request.RejectionReason;

@@ -2,7 +2,7 @@ package io.grove.server.endpoint;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.grove.server.metrics.ServerMeters;
-import io.grove.server.pipeline.ConnectionReserve;
+import io.grove.server.pipeline.sessions.ConnectionReserve;
 import io.grove.server.request.Overload;
 import io.grove.server.security.RejectionLog;
 import io.grove.server.shares.FailoverReserve;

@@ -2,36 +2,29 @@ package io.grove.server.endpoint;
 
 import io.grove.server.metrics.Load;
 import io.grove.server.metrics.ServerMeters;
-import io.grove.server.pipeline.PasswordRejections;
 import io.grove.server.request.CheckedRequest;
 import io.grove.server.request.Operation;
-import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply;
 import io.grove.server.request.Reply.Rejection;
 import io.grove.server.request.ServerResponse;
 import io.grove.server.time.Ticker;
 import io.grove.server.tracing.RequestSpan;
-import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the requests of one session stream, and logs the rejected ones. Its size is bounded by the stream's pending
- * requests. Thread-safe.
+ * Measures the requests of one session stream, and passes their outcomes to its {@link StreamAudit}. Its size is
+ * bounded by the stream's pending requests. Thread-safe.
  */
 public final class StreamTimes {
     private final ServerMeters meters;
     private final Ticker ticker;
-    private final AuditedRequests audit;
-    /** Includes every identity that the client has proven so far. */
-    private volatile Caller caller;
+    private final StreamAudit audit;
 
     private final Map<Long, Started> startedByXid = new HashMap<>();
     private @Nullable Started handshake;
-    private volatile SessionId session = SessionId.NONE;
 
     private record Started(
             Operation operation,
@@ -45,22 +38,14 @@ public final class StreamTimes {
         }
     }
 
-    /** Creates the measurements for a stream, whose client is {@code caller}. */
-    public StreamTimes(ServerMeters meters, Ticker ticker, AuditedRequests audit, Caller caller) {
+    public StreamTimes(ServerMeters meters, Ticker ticker, StreamAudit audit) {
         this.audit = audit;
         this.meters = meters;
         this.ticker = ticker;
-        this.caller = caller;
     }
 
-    /** The client, with the identities from all acknowledged authentications. */
-    public Caller caller() {
-        return caller;
-    }
-
-    /** The session; none until the stream is open. */
-    public SessionId session() {
-        return session;
+    public StreamAudit audit() {
+        return audit;
     }
 
     /** The first frame has arrived. */
@@ -70,17 +55,15 @@ public final class StreamTimes {
 
     /** The handshake has succeeded, and the stream is open. */
     public void opened(SessionId id) {
-        session = id;
+        audit.opened(id);
         handshakeCompleted(ServerMeters.OK);
     }
 
     /** The stream ends for this reason, possibly before the handshake has completed. */
     public void ended(Rejection rejection) {
         Overloads.count(meters, rejection);
-        if (rejection.reason() == RejectionReason.AUTH_FAILED && !rejection.equals(PasswordRejections.WRONG)) {
-            audit.rejected(caller, session, Operation.AUTHENTICATE, rejection);
-        }
-        handshakeCompleted(result(rejection));
+        audit.ended(rejection);
+        handshakeCompleted(rejection.reason().label());
     }
 
     private void handshakeCompleted(String result) {
@@ -114,7 +97,7 @@ public final class StreamTimes {
         synchronized (this) {
             startedByXid.put(xid, started);
         }
-        meters.load().add(started.load(session), started.nanos());
+        meters.load().add(started.load(audit.session()), started.nanos());
     }
 
     /** The stream has ended, so no more responses are sent. */
@@ -144,7 +127,7 @@ public final class StreamTimes {
         if (started != null) {
             // The load is attributed to tenants only now, on completion, when earlier authentications and the session's
             // tenant are known.
-            meters.load().addForTenants(caller, started.load(session));
+            meters.load().addForTenants(audit.caller(), started.load(audit.session()));
         }
         return started;
     }
@@ -154,17 +137,13 @@ public final class StreamTimes {
         Started started = take(xid);
         if (response.reply() instanceof Rejection rejection) {
             Overloads.count(meters, rejection);
-            record(started, result(rejection));
+            record(started, rejection.reason().label());
             if (started != null) {
-                RejectionLog.log(caller, session, started.operation(), started.path(), rejection);
-                if (response.writeZxid() == 0) {
-                    audit.rejected(caller, session, started.operation(), rejection);
-                }
+                audit.rejected(started.operation(), started.path(), rejection, response.writeZxid() != 0);
             }
         } else {
             if (response.reply() instanceof Reply.Authenticated authenticated) {
-                caller = new Caller(authenticated.identities());
-                audit.done(caller, session, Operation.AUTHENTICATE);
+                audit.authenticated(authenticated);
             }
             record(started, ServerMeters.OK);
         }
@@ -178,10 +157,5 @@ public final class StreamTimes {
                 started.span().end(result);
             }
         }
-    }
-
-    /** The metric label of a rejection. */
-    public static String result(Rejection rejection) {
-        return rejection.reason().name().toLowerCase(Locale.ROOT);
     }
 }

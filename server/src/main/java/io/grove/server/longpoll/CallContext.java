@@ -1,7 +1,7 @@
 package io.grove.server.longpoll;
 
 import io.grove.server.pipeline.MemberCore;
-import io.grove.server.pipeline.Proof;
+import io.grove.server.pipeline.checks.Proof;
 import io.grove.server.request.Consistency;
 import io.grove.server.request.Credential;
 import io.grove.server.request.Departure;
@@ -37,7 +37,7 @@ public record CallContext(
 
     /** Makes a request for the client. The future completes on the executor. */
     CompletableFuture<ServerResponse> submit(Request request) {
-        return core.pipeline()
+        return core.pipeline().unary()
                 .submitUnary(request, caller, connection, departure, timeoutMs)
                 .thenApplyAsync(response -> response, executor);
     }
@@ -49,7 +49,7 @@ public record CallContext(
 
     /** Applies report mode to a read that the call has made from the member's state directly. */
     void reportRead(Query query, Credential session) {
-        SessionId verified = core.pipeline().verifiedSession(session);
+        SessionId verified = core.pipeline().unary().verifiedSession(session);
         core.grantReports().check(core.state(), caller, verified, new Request.Read(query, LINEARIZABLE));
     }
 }

@@ -5,7 +5,7 @@ import io.grove.command.ErrorCode;
 import io.grove.command.Expected;
 import io.grove.command.Result;
 import io.grove.machine.MachineState;
-import io.grove.server.pipeline.WatchStream;
+import io.grove.server.pipeline.stream.WatchStream;
 import io.grove.server.request.Query;
 import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply;

@@ -1,6 +1,6 @@
 package io.grove.server.longpoll;
 
-import io.grove.server.pipeline.WatchStream;
+import io.grove.server.pipeline.stream.WatchStream;
 import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply;
 import io.grove.server.session.FrameFacts;

@@ -1,7 +1,7 @@
 package io.grove.server.longpoll;
 
 import io.grove.server.pipeline.MemberCore;
-import io.grove.server.pipeline.WatchStream;
+import io.grove.server.pipeline.stream.WatchStream;
 import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply;
 import io.grove.server.request.ServerResponse;
@@ -114,8 +114,8 @@ public abstract class WaitingCall {
         MemberCore core = context.core();
         Runnable drain = () -> step(this::wake);
         stream = isCharged
-                ? core.pipeline().watchWithoutCharge(watch, fromZxid, context.caller(), context.executor(), drain)
-                : core.pipeline().watch(watch, fromZxid, context.caller(), context.executor(), drain);
+                ? core.pipeline().streams().watchWithoutCharge(watch, fromZxid, context.caller(), context.executor(), drain)
+                : core.pipeline().streams().watch(watch, fromZxid, context.caller(), context.executor(), drain);
         isCharged = true;
         stream.expireWith(context.proof(), core.credentials());
     }

@@ -3,6 +3,7 @@ package io.grove.server.pipeline;
 import io.grove.access.Administrators;
 import io.grove.access.Denial;
 import io.grove.machine.MachineState;
+import io.grove.server.pipeline.unary.UnaryRequests;
 import io.grove.server.request.Reply;
 import io.grove.server.request.Request;
 import io.grove.server.request.ServerResponse;
@@ -19,12 +20,12 @@ import org.jspecify.annotations.Nullable;
  * that write alike, so it needs no feature level.
  */
 public record AclResets(MemberCore core) {
-    /** Submits the write that sets an ACL. Completes like {@link RequestPipeline#submitUnary}. */
+    /** Submits the write that sets an ACL. Completes like {@link UnaryRequests#submitUnary}. */
     public CompletableFuture<ServerResponse> submit(Request.Write setAcl, Caller caller, long timeoutMs) {
         // Do not add the privileged identity for /zookeeper: it would bypass the check that keeps administrators from
         // locking themselves out.
         Caller writer = setAcl.target().equals(SystemPaths.ZOOKEEPER.value()) ? caller : caller.with(Caller.ACL_RESET);
-        return core.pipeline()
+        return core.pipeline().unary()
                 .submitUnary(new Request.Sync(), caller, timeoutMs)
                 .thenCompose(synced -> {
                     if (synced.isRejected()) {
@@ -33,7 +34,7 @@ public record AclResets(MemberCore core) {
                     MachineState state = core.state();
                     Reply.Rejection rejection = rejection(state, caller);
                     return rejection == null
-                            ? core.pipeline().submitUnary(setAcl, writer, timeoutMs)
+                            ? core.pipeline().unary().submitUnary(setAcl, writer, timeoutMs)
                             : CompletableFuture.completedFuture(ServerResponse.at(state.zxid(), rejection));
                 });
     }

@@ -12,6 +12,13 @@ import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
 import io.grove.server.history.KeptState;
 import io.grove.server.leader.LeaderDuties;
+import io.grove.server.pipeline.checks.CorePorts;
+import io.grove.server.pipeline.checks.Credentials;
+import io.grove.server.pipeline.checks.GrantReports;
+import io.grove.server.pipeline.sessions.ClientSessions;
+import io.grove.server.pipeline.sessions.Confirmations;
+import io.grove.server.pipeline.sessions.CoreParts;
+import io.grove.server.pipeline.sessions.Heartbeats;
 import io.grove.server.read.ContactMonitor;
 import io.grove.server.read.CostlyReads;
 import io.grove.server.read.ReadGate;
@@ -119,15 +126,15 @@ public final class MemberCore {
                 contact,
                 config.get(Settings.SESSIONS_MAX));
         ClientSessions sessions = new ClientSessions(state, registry, writes.internal(), ports, config);
-        pipeline = new RequestPipeline(state, writes, reads, sessions, heartbeats, config, ports);
+        pipeline = new RequestPipeline(new CoreParts(state, writes, reads, sessions, heartbeats, config, ports));
         inbox = new PeerMessages(writes, rounds, heartbeats, confirmations);
         state.observe(new ApplyFanout(writes, registry, duties, clock));
         // The throttle comes first, because it asks whether a numbered write is still pending here.
-        state.observe(pipeline.throttle());
+        state.observe(pipeline.checks().tenants().throttle());
         state.observe(writes.numbered());
         state.observe(sessions.slots());
-        state.observe(pipeline.revocations());
-        state.observe(new BurstThrottle(state, pipeline.outboxes().backlogs(), writes.forwarder(), ports.scheduler()));
+        state.observe(pipeline.streams().revocations());
+        state.observe(new BurstThrottle(state, pipeline.streams().outboxes().backlogs(), writes.forwarder(), ports.scheduler()));
     }
 
     /** The listener for the commands that the log applies. */
@@ -137,7 +144,7 @@ public final class MemberCore {
 
     /** Like {@link #appliedListener}, for a log that has an apply thread of its own; see {@link PacedApply}. */
     public AppliedListener pacedAppliedListener() {
-        return new PacedApply(state, pipeline.outboxes().backlogs());
+        return new PacedApply(state, pipeline.streams().outboxes().backlogs());
     }
 
     /** Adds an observer of all applied commands. Must be called before the log runs. */
@@ -193,7 +200,7 @@ public final class MemberCore {
         state.locked(() -> {
             if (log != null) {
                 if (!contact.check()) {
-                    pipeline.endWatchStreams(ContactMonitor.BEHIND);
+                    pipeline.streams().endWatchStreams(ContactMonitor.BEHIND);
                 }
                 if (contact.isLagging(log.diskBlockedMs())) {
                     registry.sendAway(ContactMonitor.BEHIND);
@@ -241,11 +248,11 @@ public final class MemberCore {
             writes.batcher().stepDown();
             duties.expirer().demote();
             writes.forwarder().leadershipChanged(Leadership.UNKNOWN);
-            pipeline.endAll();
+            pipeline.streams().endAll();
         });
     }
 
-    /** The entry point of all requests. */
+    /** The entry points of all requests. */
     public RequestPipeline pipeline() {
         return pipeline;
     }
@@ -262,17 +269,17 @@ public final class MemberCore {
 
     /** The guard that all ports use to check passwords. */
     public PasswordGuard passwords() {
-        return pipeline.credentials().passwords();
+        return pipeline.checks().credentials().passwords();
     }
 
     /** Verifies credentials for all ports. */
     public Credentials credentials() {
-        return pipeline.credentials();
+        return pipeline.checks().credentials();
     }
 
     /** Finds the requests that lack a grant at a path in REPORT mode (a dry run of a closed path). */
     public GrantReports grantReports() {
-        return pipeline.reports();
+        return pipeline.checks().reports();
     }
 
     /** See {@link LeaderDuties#beginAt}. */
@@ -354,13 +361,13 @@ public final class MemberCore {
                 registry.count(),
                 watches.count(),
                 watches.bytes(),
-                pipeline.admission().requests(),
-                pipeline.admission().bytes(),
+                pipeline.checks().admission().requests(),
+                pipeline.checks().admission().bytes(),
                 writes.lanes().pendingWrites(),
                 reads.costly().waitingCost(),
                 writes.batcher().queueSize(),
                 writes.batcher().inFlight(),
-                pipeline.outboxes().bytes(),
+                pipeline.streams().outboxes().bytes(),
                 state.history().size(),
                 state.history().bytes(),
                 roots.size(),
@@ -370,6 +377,6 @@ public final class MemberCore {
 
     /** A tenant's resource use on this member. Needs no lock. */
     public TenantUse tenantUse(String tenant) {
-        return pipeline.throttle().use(tenant, watches.countOf(tenant));
+        return pipeline.checks().tenants().throttle().use(tenant, watches.countOf(tenant));
     }
 }

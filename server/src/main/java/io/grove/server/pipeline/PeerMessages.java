@@ -1,6 +1,8 @@
 package io.grove.server.pipeline;
 
 import io.grove.command.CommandEnvelope;
+import io.grove.server.pipeline.sessions.Confirmations;
+import io.grove.server.pipeline.sessions.Heartbeats;
 import io.grove.server.read.ReadRounds;
 import io.grove.server.session.ActivityReport;
 import io.grove.server.session.Confirmation;

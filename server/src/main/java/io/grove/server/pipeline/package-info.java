@@ -1,4 +1,4 @@
-/** Client streams and unary calls: validation, admission, and the ordering of responses and events. */
+/** Connects the log, the streams and the unary calls of one member. */
 @NullMarked
 package io.grove.server.pipeline;
 

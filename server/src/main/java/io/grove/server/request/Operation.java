@@ -178,7 +178,7 @@ public enum Operation {
     }
 
     /** Like {@link #of}, for a rejected write of which the log has only the {@link Command#recordName}. */
-    static Operation ofCommand(String name) {
+    private static Operation ofCommand(String name) {
         return switch (name) {
             case "Create" -> CREATE;
             case "Delete" -> DELETE;

@@ -9,6 +9,9 @@ import java.util.OptionalLong;
  * @param atZxid when present, the result reflects the state at this zxid, whatever happened since
  */
 public record ReadOptions(Consistency consistency, long minZxid, OptionalLong atZxid) {
+    /** A read that sees every write that was acknowledged before it. */
+    public static final ReadOptions LINEARIZABLE = new ReadOptions(Consistency.LINEARIZABLE, 0);
+
     /** A read of the newest state. */
     public ReadOptions(Consistency consistency, long minZxid) {
         this(consistency, minZxid, OptionalLong.empty());

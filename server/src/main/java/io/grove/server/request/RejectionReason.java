@@ -2,6 +2,7 @@ package io.grove.server.request;
 
 import io.grove.command.ErrorCode;
 import java.util.Arrays;
+import java.util.Locale;
 
 /** Why a request was rejected. The names are those of {@code grove.v1.ErrorReason}, which explains each to clients. */
 public enum RejectionReason {
@@ -94,6 +95,11 @@ public enum RejectionReason {
             case OVERLOADED -> OVERLOADED;
             case UNIMPLEMENTED -> UNIMPLEMENTED;
         };
+    }
+
+    /** The reason as the result label of a metric. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT);
     }
 
     /** The code of the same name, for the log; BAD_ARGUMENTS for a reason for which no write is rejected. */

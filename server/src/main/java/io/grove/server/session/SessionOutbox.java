@@ -42,15 +42,8 @@ public final class SessionOutbox {
     /** The size limit for the events in one frame, so that even clients that accept only 4 MiB can receive it. */
     private static final long EVENT_BYTES_MAX = 1 << 20;
 
-    /** A backlog of this size keeps the network busy, so further reads and writes can wait. */
-    private static final long BACKLOG_BYTES = 2 << 20;
-    /**
-     * Further reads wait once this many responses are still being computed. It is a count, because their size is
-     * unknown.
-     */
-    private static final int BACKLOG_AWAITED = 4;
     /** A stream may always queue this much, however much is queued for others. */
-    private static final long SMALL_BYTES = 16 << 10;
+    static final long SMALL_BYTES = 16 << 10;
 
     /** How often a large frame asks again for room in the send buffers. */
     private static final long ROOM_RETRY_MS = 20;
@@ -59,6 +52,7 @@ public final class SessionOutbox {
     private final OutboxBudget budget;
     private final OutboxAccount account;
     private final OutboxQueue queue;
+    private final OutboxBackpressure backpressure;
     private final Executor executor;
     private final Runnable drain;
     private final ResponseEncoder encoder;
@@ -67,7 +61,7 @@ public final class SessionOutbox {
     private long lastZxid;
     /** The highest zxid of the polled frames. */
     private long sentZxid;
-    /** The number of reserved positions that are not filled yet. */
+
     private int awaited;
     /** The number of heartbeat responses to send ahead of the first unfilled position. */
     private int marksAhead;
@@ -75,7 +69,6 @@ public final class SessionOutbox {
     private boolean isEnded;
     private boolean isWoken;
     private boolean isRetryScheduled;
-    private volatile @Nullable Runnable onProgress;
 
     /** The position of one frame, which may still be missing. Guarded by its outbox. */
     public static final class Slot {
@@ -103,6 +96,7 @@ public final class SessionOutbox {
         this.budget = budget;
         this.account = new OutboxAccount(budget, this);
         this.queue = new OutboxQueue(account);
+        this.backpressure = new OutboxBackpressure(this, limits, budget, account, queue);
         this.executor = executor;
         this.drain = drain;
         this.encoder = encoder;
@@ -291,7 +285,7 @@ public final class SessionOutbox {
         if (queue.size() >= limits.framesMax() || queue.bytes() + size - queue.largestBytes() > limits.bytesMax()) {
             return overflow(size);
         }
-        boolean isBehind = queue.bytes() >= backlogBytes()
+        boolean isBehind = queue.bytes() >= backpressure.backlogBytes()
                 || queue.size() >= limits.framesMax() / 4
                 || (queue.bytes() > SMALL_BYTES && budget.isHalfFull());
         queue.add(batch);
@@ -311,69 +305,14 @@ public final class SessionOutbox {
                 && (account.ownBytes() <= SMALL_BYTES || !budget.isExhausted());
     }
 
-    /** Whether the outboxes of all clients hold so much that a small backlog may be too large. Needs no lock. */
-    public boolean isCrowded() {
-        return budget.isCrowded();
+    /** Whether responses should wait before they are added. */
+    public OutboxBackpressure backpressure() {
+        return backpressure;
     }
 
-    /**
-     * Whether responses of this total size should wait. While the budget is crowded, a stream gets a large response
-     * only when its client has taken the previous one, so a client that does not read holds requests and not responses.
-     */
-    public synchronized boolean shouldWait(long size) {
-        if (isEnded) {
-            return false;
-        }
-        if (queue.bytes() >= backlogBytes() || awaited >= BACKLOG_AWAITED) {
-            return true;
-        }
-        if (queue.bytes() + size <= SMALL_BYTES || !isCrowded()) {
-            return false;
-        }
-        return queue.bytes() > SMALL_BYTES || awaited > 0 || !canSend(size);
-    }
-
-    /** Like {@link #shouldWait(long)}, for the response of a reserved position. */
-    public synchronized boolean shouldWait(Slot slot, long size) {
-        return size > SMALL_BYTES && isCrowded() && (!isNext(slot) || !canSend(size));
-    }
-
-    /** Whether a large response would be sent at once, if nothing were queued before it. */
-    private boolean canSend(long size) {
-        boolean isSendingLarge = queue.takenBytes() > SMALL_BYTES;
-        return !isSendingLarge && !account.isBlocked() && budget.hasRoomFor(size, account.isSlow());
-    }
-
-    /** Whether an optional frame of this size, which cannot wait, would leave space for the frames that are needed. */
-    public boolean hasSpaceFor(long size) {
-        return bytes() + size <= limits.bytesMax() - limits.bytesMax() / 4
-                && (size <= SMALL_BYTES || budget.hasSpaceFor(size));
-    }
-
-    /** The queued size at which responses {@linkplain #shouldWait(long) should wait}. */
-    public long backlogBytes() {
-        return Math.min(BACKLOG_BYTES, limits.bytesMax() / 4);
-    }
-
-    /**
-     * Records that a read waits, and runs a task once when the transport next takes data. The task runs under the lock,
-     * so it must only schedule.
-     */
-    public synchronized void onProgress(Runnable task) {
-        onProgress = task;
-    }
-
-    /** Whether a read has had to wait since the transport last took data. Needs no lock. */
-    public boolean hasWaitingRead() {
-        return onProgress != null;
-    }
-
-    private void progressed() {
-        Runnable task = onProgress;
-        if (task != null) {
-            onProgress = null;
-            task.run();
-        }
+    /** The number of reserved positions that are not filled yet. */
+    synchronized int awaited() {
+        return awaited;
     }
 
     /** The tenant that is charged for sending this outbox, empty for none. Needs no lock. */
@@ -432,7 +371,7 @@ public final class SessionOutbox {
     public synchronized @Nullable OutboundFrame poll() {
         releaseTaken();
         account.unblock();
-        progressed();
+        backpressure.progressed();
         OutboundFrame frame = queue.first();
         if (frame != null) {
             return mayBeSent(queue.firstBytes()) ? take(frame) : withhold();

@@ -82,11 +82,19 @@ public final class Billing {
         if (!(request instanceof Request.Write write) || write.owner() == null) {
             return bill;
         }
-        SessionId session = write.owner().sessionId();
-        long barriers = NumberedWrites.skipped(state, session, write.number());
-        return barriers == 0
-                ? ofNumbered(state, session, write.number(), bill)
-                : bill.plus(Math.min(barriers, NumberedWrites.SKIPPED_MAX));
+        long barriers = NumberedWrites.skipped(state, write.owner().sessionId(), write.number());
+        return barriers == 0 ? bill : bill.plus(Math.min(barriers, NumberedWrites.SKIPPED_MAX));
+    }
+
+    /**
+     * The bill of a unary request.
+     *
+     * @param verified the session that the request names with the right secret, or none
+     */
+    public static Bill ofUnary(
+            MachineState state, Caller caller, String ownTenant, SessionId verified, Request request) {
+        Bill first = of(state, caller, ownTenant, request);
+        return request instanceof Request.Write write ? ofNumbered(state, verified, write.number(), first) : first;
     }
 
     /**

@@ -93,7 +93,7 @@ public final class ClientWrite {
         if (trial != null && Reply.of(trial) instanceof Reply.Rejection error) {
             // The explanation of an invalid ACL stays out of the log, because it may contain password hashes.
             boolean isSensitive = error.reason() == RejectionReason.INVALID_ACL;
-            reject(Rejected.Cause.DENIAL, error, isSensitive ? "" : error.message());
+            reject(Rejected.Cause.DENIAL, error, isSensitive ? "" : trial.explanation().text());
         }
     }
 
@@ -140,11 +140,14 @@ public final class ClientWrite {
     /** This member's own error is preferred only if the log's error is a short form of it. */
     private Reply.Rejection errorOf(Result.Failure failure, Applied outcome) {
         Reply.Rejection own = rejection;
-        boolean isShortForm =
-                outcome.isFirstExecution() || outcome.explanation().text().isEmpty();
-        return own != null && own.reason().code() == failure.code() && isShortForm
+        Reply.Rejection first = Reply.Rejection.of(failure, outcome.explanation(), operations);
+        if (own == null || own.reason().code() != failure.code()) {
+            return first;
+        }
+        return outcome.isFirstExecution()
+                        || first.metadata().size() < own.metadata().size()
                 ? own
-                : Reply.Rejection.of(failure, outcome.explanation(), operations);
+                : first;
     }
 
     /**

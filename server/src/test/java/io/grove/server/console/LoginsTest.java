@@ -2,7 +2,7 @@ package io.grove.server.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grove.server.pipeline.Proof;
+import io.grove.server.pipeline.checks.Proof;
 import io.grove.server.sim.SimTime;
 import io.grove.tree.Caller;
 import io.grove.tree.Identity;

@@ -66,8 +66,8 @@ class DigestExchangeTest {
 
         assertThat(wrong()).containsExactly(M2);
         assertThat(members.get(M2).wrong.get(0)).contains("m2", "m1", "m3", "zxid 1001", "majority");
-        assertThat(members.get(M1).exchange.differingCount()).isEqualTo(1);
-        assertThat(members.get(M1).exchange.doubt()).isEmpty();
+        assertThat(members.get(M1).exchange.divergence().differingCount()).isEqualTo(1);
+        assertThat(members.get(M1).exchange.divergence().doubt()).isEmpty();
     }
 
     @Test
@@ -107,17 +107,17 @@ class DigestExchangeTest {
         for (int i = 0; i < ROUNDS; i++) {
             round();
             assertThat(wrong()).isEmpty();
-            assertThat(members.get(M2).exchange.doubt()).isNotEmpty();
-            assertThat(members.get(M1).exchange.doubt())
+            assertThat(members.get(M2).exchange.divergence().doubt()).isNotEmpty();
+            assertThat(members.get(M1).exchange.divergence().doubt())
                     .as("the leader continues")
                     .isEmpty();
-            assertThat(members.get(M1).exchange.differingCount()).isEqualTo(1);
+            assertThat(members.get(M1).exchange.divergence().differingCount()).isEqualTo(1);
         }
         away.clear();
         round();
 
         assertThat(wrong()).containsExactly(M1);
-        assertThat(members.get(M2).exchange.doubt()).isEmpty();
+        assertThat(members.get(M2).exchange.divergence().doubt()).isEmpty();
     }
 
     @Test
@@ -132,7 +132,7 @@ class DigestExchangeTest {
         }
 
         assertThat(wrong()).isEmpty();
-        assertThat(members.get(M1).exchange.differingCount()).isEqualTo(1);
+        assertThat(members.get(M1).exchange.divergence().differingCount()).isEqualTo(1);
     }
 
     @Test
@@ -188,8 +188,8 @@ class DigestExchangeTest {
         round();
 
         assertThat(wrong()).isEmpty();
-        assertThat(members.get(M1).exchange.knownFeatureLevels()).isEqualTo(Map.of(M1, 1, M2, 1, M3, 1));
-        assertThat(members.get(M1).exchange.agreedZxid()).isEqualTo(300);
+        assertThat(members.get(M1).exchange.reports().knownFeatureLevels()).isEqualTo(Map.of(M1, 1, M2, 1, M3, 1));
+        assertThat(members.get(M1).exchange.divergence().agreedZxid()).isEqualTo(300);
     }
 
     @Test
@@ -232,10 +232,10 @@ class DigestExchangeTest {
             round();
             assertThat(wrong()).isEmpty();
             members.values().forEach(member -> {
-                assertThat(member.exchange.doubt()).isEmpty();
-                assertThat(member.exchange.differingCount()).isZero();
+                assertThat(member.exchange.divergence().doubt()).isEmpty();
+                assertThat(member.exchange.divergence().differingCount()).isZero();
             });
-            agreedZxid = Math.max(agreedZxid, members.get(M1).exchange.agreedZxid());
+            agreedZxid = Math.max(agreedZxid, members.get(M1).exchange.divergence().agreedZxid());
         }
         assertThat(agreedZxid).as("they are compared").isGreaterThan(1_000);
     }
@@ -267,7 +267,7 @@ class DigestExchangeTest {
         writeAndApply(1);
 
         assertThat(List.of(callsOf(M1), callsOf(M2), callsOf(listener))).containsExactly(byLeader, byFollower, 3);
-        assertThat(members.get(M2).exchange.knownFeatureLevels().values())
+        assertThat(members.get(M2).exchange.reports().knownFeatureLevels().values())
                 .hasSize(7)
                 .containsOnly(1);
     }
@@ -283,8 +283,8 @@ class DigestExchangeTest {
         round();
 
         assertThat(wrong()).isEqualTo(added);
-        assertThat(members.get(M1).exchange.differingCount()).isEqualTo(4);
-        assertThat(members.get(M2).exchange.doubt()).isEmpty();
+        assertThat(members.get(M1).exchange.divergence().differingCount()).isEqualTo(4);
+        assertThat(members.get(M2).exchange.divergence().doubt()).isEmpty();
     }
 
     @Test
@@ -298,10 +298,10 @@ class DigestExchangeTest {
             round();
             for (MemberId id : List.of(M1, M2, added.get(0))) {
                 DigestExchange exchange = members.get(id).exchange;
-                assertThat(exchange.census().serves(far, "far")).isEqualTo(isUp);
-                assertThat(exchange.knownFeatureLevels()).containsEntry(far, isUp ? 1 : 0);
-                assertThat(exchange.census().zoneOf(far)).isEqualTo("far");
-                assertThat(exchange.smallestStateLimit()).isEqualTo(77);
+                assertThat(exchange.reports().census().serves(far, "far")).isEqualTo(isUp);
+                assertThat(exchange.reports().knownFeatureLevels()).containsEntry(far, isUp ? 1 : 0);
+                assertThat(exchange.reports().census().zoneOf(far)).isEqualTo("far");
+                assertThat(exchange.reports().smallestStateLimit()).isEqualTo(77);
             }
             away.add(far);
             writeAndApply(1);
@@ -336,7 +336,7 @@ class DigestExchangeTest {
     void aVotersReserveFollowsTheLoadsOfVotersOnly() {
         MemberId listener = addListeners(1).get(0);
         FailoverReserve reserve = new FailoverReserve(1_000, () -> 0);
-        members.get(M2).exchange.maintain(Map.of("watches", reserve));
+        members.get(M2).exchange.reports().maintain(Map.of("watches", reserve));
         assertThat(reserve.admissionLimit())
                 .as("90% of a remaining member's limit")
                 .isEqualTo(900);
@@ -360,7 +360,7 @@ class DigestExchangeTest {
     @Test
     void aListenersReserveFollowsTheLoadsOfAllMembers() {
         FailoverReserve reserve = new FailoverReserve(1_000, () -> 0);
-        members.get(addListeners(1).get(0)).exchange.maintain(Map.of("watches", reserve));
+        members.get(addListeners(1).get(0)).exchange.reports().maintain(Map.of("watches", reserve));
         report(M3, new Load(400, 600));
 
         round();
@@ -372,7 +372,7 @@ class DigestExchangeTest {
     @Test
     void idleMemberWhoseLoadChangesSkipsNoRound() {
         AtomicLong used = new AtomicLong();
-        members.get(M2).exchange.maintain(Map.of("watches", new FailoverReserve(1_000, used::get)));
+        members.get(M2).exchange.reports().maintain(Map.of("watches", new FailoverReserve(1_000, used::get)));
         writeAndApply(1);
         round();
         round();
@@ -480,7 +480,7 @@ class DigestExchangeTest {
             return CompletableFuture.completedFuture(new DigestExchange.Response(
                     digests,
                     other.facts,
-                    isLeaderEarlier ? Optional.empty() : other.exchange.listeners(),
+                    isLeaderEarlier ? Optional.empty() : other.exchange.reports().listeners(),
                     Optional.of(reading)));
         }
 

@@ -11,7 +11,7 @@ class OperationTest {
     @Test
     void theNameThatTheLogStoresForARejectedCommandGivesItsOperation() {
         for (Command command : Samples.commands()) {
-            assertThat(Operation.ofCommand(command.recordName()))
+            assertThat(Operation.of(Command.Rejected.stateFull(command, 1)))
                     .as(command.recordName())
                     .isEqualTo(Operation.of(command));
         }

@@ -74,10 +74,10 @@ class OutboxBudgetTest {
         SessionOutbox outbox = outboxWith(100_000);
 
         outbox.poll();
-        assertThat(outbox.shouldWait(100_000)).isTrue();
+        assertThat(outbox.backpressure().shouldWait(100_000)).isTrue();
 
         outbox.poll();
-        assertThat(outbox.shouldWait(100_000)).isFalse();
+        assertThat(outbox.backpressure().shouldWait(100_000)).isFalse();
     }
 
     @Test

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.command.Command;
 import io.grove.command.Expected;
-import io.grove.server.pipeline.SessionStream;
+import io.grove.server.pipeline.stream.SessionStream;
 import io.grove.server.request.Consistency;
 import io.grove.server.request.Credential;
 import io.grove.server.request.OpenSessionParams;
@@ -98,7 +98,7 @@ class ConfirmationsTest {
         new Nemesis(ensemble).inflict(fault, node, FOREVER_MS);
 
         stream.heartbeat();
-        CompletableFuture<ServerResponse> call = node.core().pipeline().keepAlive(session, FOREVER_MS);
+        CompletableFuture<ServerResponse> call = node.core().pipeline().unary().keepAlive(session, FOREVER_MS);
         ensemble.time.advance(LIMIT_MS - 1);
         assertThat(frames(stream)).isEmpty();
         assertThat(call).isNotDone();
@@ -143,14 +143,14 @@ class ConfirmationsTest {
     void silentZooKeeperClientThatReceivesEventsIsDisconnectedInTime() {
         SessionStream stream = node(false)
                 .core()
-                .pipeline()
+                .pipeline().streams()
                 .connectUnnumbered(Caller.ANONYMOUS, ensemble.time, () -> {}, ResponseEncoder.NONE);
         open(stream, TIMEOUT_MS);
         ZnodePath root = new ZnodePath("/");
         stream.submit(1, 0, new Request.Read(new Query.Exists(root), new ReadOptions(Consistency.SESSION, 0), 1));
         ensemble.time.advance(TIMEOUT_MS / 2);
         Request write = new Request.Write(new Command.SetData(root, new byte[1], Expected.ANY), null);
-        var _ = node(true).core().pipeline().submitUnary(write, Caller.ANONYMOUS, FOREVER_MS);
+        var _ = node(true).core().pipeline().unary().submitUnary(write, Caller.ANONYMOUS, FOREVER_MS);
         ensemble.time.advance(TICK_MS);
         assertThat(frames(stream)).last().isInstanceOf(OutboundFrame.Events.class);
 
@@ -163,12 +163,14 @@ class ConfirmationsTest {
     void pendingHeartbeatFailsWithSessionExpiredWhenTheSessionCloses() {
         SimNode follower = node(false);
         Credential session = open(connect(follower), TIMEOUT_MS);
-        ensemble.time.advance(TICK_MS - ensemble.time.nowMs() % TICK_MS + 1);
+        ensemble.peers.lossProbability(1); // The leader cannot confirm the heartbeat before the close.
 
-        CompletableFuture<ServerResponse> call = follower.core().pipeline().keepAlive(session, FOREVER_MS);
+        CompletableFuture<ServerResponse> call = follower.core().pipeline().unary().keepAlive(session, FOREVER_MS);
         CompletableFuture<ServerResponse> closing =
-                node(true).core().pipeline().closeSession(session, Caller.ANONYMOUS, FOREVER_MS);
+                node(true).core().pipeline().unary().closeSession(session, Caller.ANONYMOUS, FOREVER_MS);
         ensemble.time.advance(TICK_MS);
+        ensemble.peers.lossProbability(0);
+        ensemble.time.advance(2 * TICK_MS);
 
         assertThat(closing).isCompletedWithValueMatching(response -> !response.isRejected());
         assertThat(call)
@@ -200,7 +202,7 @@ class ConfirmationsTest {
     }
 
     private SessionStream connect(SimNode to) {
-        return to.core().pipeline().connect(Caller.ANONYMOUS, ensemble.time, () -> {}, ResponseEncoder.NONE);
+        return to.core().pipeline().streams().connect(Caller.ANONYMOUS, ensemble.time, () -> {}, ResponseEncoder.NONE);
     }
 
     private Credential open(SessionStream stream, long timeoutMs) {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grove.command.Command;
 import io.grove.command.Expected;
 import io.grove.server.pipeline.MemberCore;
-import io.grove.server.pipeline.SessionStream;
+import io.grove.server.pipeline.stream.SessionStream;
 import io.grove.server.request.Consistency;
 import io.grove.server.request.OpenSessionParams;
 import io.grove.server.request.Page;
@@ -56,7 +56,7 @@ class CostlyReadOrderTest {
 
     @Test
     void costlyReadIsNotComputedOnTheApplyThread() {
-        var future = core.pipeline()
+        var future = core.pipeline().unary()
                 .submitUnary(
                         new Request.Read(children(), new ReadOptions(Consistency.LINEARIZABLE, 0)),
                         Caller.ANONYMOUS,
@@ -71,7 +71,7 @@ class CostlyReadOrderTest {
 
     @Test
     void aRequestThatWaitsTooLongIsRejected() {
-        var future = core.pipeline()
+        var future = core.pipeline().unary()
                 .submitUnary(
                         new Request.Read(children(), new ReadOptions(Consistency.STALE, 0)), Caller.ANONYMOUS, 1_000);
         member.time().advance(1_001);
@@ -93,7 +93,7 @@ class CostlyReadOrderTest {
     }
 
     private SessionStream opened() {
-        SessionStream stream = core.pipeline().connect(Caller.ANONYMOUS, member.time(), () -> {}, ResponseEncoder.NONE);
+        SessionStream stream = core.pipeline().streams().connect(Caller.ANONYMOUS, member.time(), () -> {}, ResponseEncoder.NONE);
         stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "test", Map.of()));
         member.time().advance(500);
         assertThat(frames(stream)).first().isInstanceOf(OutboundFrame.Opened.class);

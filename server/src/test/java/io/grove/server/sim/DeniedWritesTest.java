@@ -24,7 +24,7 @@ import io.grove.machine.Denials;
 import io.grove.machine.MachineState;
 import io.grove.server.audit.AuditRecord;
 import io.grove.server.pipeline.RequestPipeline;
-import io.grove.server.pipeline.SessionStream;
+import io.grove.server.pipeline.stream.SessionStream;
 import io.grove.server.request.ClientKind;
 import io.grove.server.request.Credential;
 import io.grove.server.request.OpenSessionParams;
@@ -144,11 +144,11 @@ class DeniedWritesTest {
         List<MoveEdit> moved = List.of(new MoveEdit.RemoveZnode(new ZnodePath("/" + BULK)));
         tenants.apply(List.of(new AccessEdit.SetTenant(new Tenant("a", new ZnodePath("/a"), Limits.NONE, true))));
 
-        assertRejectedBeforeTheLog(change, () -> await(pipeline().changeAccess(change, ANN, TIMEOUT_MS)));
+        assertRejectedBeforeTheLog(change, () -> await(pipeline().unary().changeAccess(change, ANN, TIMEOUT_MS)));
         for (Command step : List.of(
                 new Command.Move(new MoveProgress(1, 1, 0, false), moved, OptionalLong.empty()),
                 new Command.MoveTenant(TenantStep.PUT, "b", 1, 0, "", edits, moved))) {
-            assertRejectedBeforeTheLog(step, () -> await(pipeline().move(step, ANN, TIMEOUT_MS)));
+            assertRejectedBeforeTheLog(step, () -> await(pipeline().unary().move(step, ANN, TIMEOUT_MS)));
         }
         assertRejectedBeforeTheLog(set("/a"), () -> await(unary(ANN, set("/a"))));
     }
@@ -236,12 +236,12 @@ class DeniedWritesTest {
         ensemble.log.stall(ensemble.ids.get(lagging));
         AccessEdit bind = new AccessEdit.Bind("b.owner", ANN.identities().get(0));
         await(leader.core()
-                .pipeline()
+                .pipeline().unary()
                 .changeAccess(new Command.ChangeAccess(List.of(bind), OptionalLong.empty()), Caller.ENSEMBLE, 500));
 
         client.send(set("/b"));
         CompletableFuture<ServerResponse> call =
-                ensemble.cores.get(lagging).pipeline().submitUnary(new Request.Write(set("/b"), null), ANN, TIMEOUT_MS);
+                ensemble.cores.get(lagging).pipeline().unary().submitUnary(new Request.Write(set("/b"), null), ANN, TIMEOUT_MS);
         ensemble.time.advance(100);
         ensemble.log.heal(ensemble.ids.get(lagging));
 
@@ -288,7 +288,7 @@ class DeniedWritesTest {
                 .repeat(
                         () -> {
                             var write = unary(Caller.ANONYMOUS, set("/b"));
-                            var kill = pipeline()
+                            var kill = pipeline().unary()
                                     .killSession(other.credential.sessionId(), true, Caller.ANONYMOUS, TIMEOUT_MS);
                             assertThat(List.of(write, kill)).noneMatch(CompletableFuture::isCompletedExceptionally);
                         },
@@ -396,7 +396,7 @@ class DeniedWritesTest {
     }
 
     private CompletableFuture<ServerResponse> unary(Caller caller, Command write) {
-        return pipeline().submitUnary(new Request.Write(write, null), caller, TIMEOUT_MS);
+        return pipeline().unary().submitUnary(new Request.Write(write, null), caller, TIMEOUT_MS);
     }
 
     private Reply await(CompletableFuture<ServerResponse> call) {
@@ -416,8 +416,8 @@ class DeniedWritesTest {
         Client(int member, Caller caller, ClientKind kind, Credential resumed) {
             SimNode node = ensemble.nodes().get(member);
             stream = kind == ClientKind.GROVE
-                    ? node.core().pipeline().connect(caller, node.clock(), this::drain, ResponseEncoder.NONE)
-                    : node.core().pipeline().connectUnnumbered(caller, node.clock(), this::drain, ResponseEncoder.NONE);
+                    ? node.core().pipeline().streams().connect(caller, node.clock(), this::drain, ResponseEncoder.NONE)
+                    : node.core().pipeline().streams().connectUnnumbered(caller, node.clock(), this::drain, ResponseEncoder.NONE);
             if (resumed == null) {
                 stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "client", Map.of()));
             } else {

@@ -192,7 +192,7 @@ class EnsembleDutiesTest {
     private SessionId open() {
         ServerResponse opened = done(ensemble.cores
                 .get(1)
-                .pipeline()
+                .pipeline().unary()
                 .openSession(new OpenSessionParams(10_000, "a client", Map.of()), Caller.ANONYMOUS, WAIT_MS));
         return ((Reply.SessionOpened) opened.reply()).sessionId();
     }
@@ -200,11 +200,11 @@ class EnsembleDutiesTest {
     private ServerResponse list(Caller caller) {
         Request list =
                 new Request.Read(new Query.ListSessions(Page.FIRST, ""), new ReadOptions(Consistency.LINEARIZABLE, 0));
-        return done(ensemble.cores.get(0).pipeline().submitUnary(list, caller, WAIT_MS));
+        return done(ensemble.cores.get(0).pipeline().unary().submitUnary(list, caller, WAIT_MS));
     }
 
     private ServerResponse kill(SessionId session, Caller caller) {
-        return done(ensemble.cores.get(2).pipeline().killSession(session, true, caller, WAIT_MS));
+        return done(ensemble.cores.get(2).pipeline().unary().killSession(session, true, caller, WAIT_MS));
     }
 
     private void write(Command command) {
@@ -213,7 +213,7 @@ class EnsembleDutiesTest {
 
     private void write(Caller caller, Command command) {
         ServerResponse response =
-                done(ensemble.cores.get(0).pipeline().submitUnary(new Request.Write(command, null), caller, WAIT_MS));
+                done(ensemble.cores.get(0).pipeline().unary().submitUnary(new Request.Write(command, null), caller, WAIT_MS));
         assertThat(response.reply()).isInstanceOf(Reply.Written.class);
     }
 

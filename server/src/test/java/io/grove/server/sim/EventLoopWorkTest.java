@@ -6,7 +6,7 @@ import com.sun.management.ThreadMXBean;
 import io.grove.command.Command;
 import io.grove.server.config.Settings;
 import io.grove.server.config.TestConfig;
-import io.grove.server.pipeline.SessionStream;
+import io.grove.server.pipeline.stream.SessionStream;
 import io.grove.server.request.CheckedRequest;
 import io.grove.server.request.Consistency;
 import io.grove.server.request.OpenSessionParams;
@@ -34,7 +34,7 @@ class EventLoopWorkTest {
     private final SimMember member = new SimMember(
             new TestConfig().with(Settings.WRITES_IN_FLIGHT_MAX, 1).build());
     private final SessionStream stream =
-            member.core().pipeline().connectUnnumbered(Caller.ANONYMOUS, member.time(), () -> {}, ResponseEncoder.NONE);
+            member.core().pipeline().streams().connectUnnumbered(Caller.ANONYMOUS, member.time(), () -> {}, ResponseEncoder.NONE);
 
     @BeforeEach
     void open() {

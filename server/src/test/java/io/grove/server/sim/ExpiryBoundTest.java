@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grove.command.Command;
 import io.grove.server.config.Settings;
 import io.grove.server.leader.SessionExpirer;
-import io.grove.server.pipeline.SessionStream;
+import io.grove.server.pipeline.stream.SessionStream;
 import io.grove.server.request.CheckedRequest;
 import io.grove.server.request.Credential;
 import io.grove.server.request.OpenSessionParams;
@@ -55,7 +55,7 @@ class ExpiryBoundTest {
         Credential dead = open(holder);
         Credential closed = open(job);
         ensemble.log.stall(follower.id());
-        var _ = node(true).core().pipeline().closeSession(closed, Caller.ANONYMOUS, TIMEOUT_MS);
+        var _ = node(true).core().pipeline().unary().closeSession(closed, Caller.ANONYMOUS, TIMEOUT_MS);
         ensemble.time.advance(SOON_MS);
 
         holder.submit(1, 0, new Request.Sync());
@@ -92,7 +92,7 @@ class ExpiryBoundTest {
         SessionStream holder = connect(follower);
         open(holder);
         ensemble.log.stall(follower.id());
-        var _ = node(true).core().pipeline().markTime(TIMEOUT_MS);
+        var _ = node(true).core().pipeline().unary().markTime(TIMEOUT_MS);
         ensemble.time.advance(SOON_MS);
         long znodes = ensemble.oracle.state().tree().znodeCount();
         holder.submit(1, 0, new Request.Sync());
@@ -157,7 +157,7 @@ class ExpiryBoundTest {
         ensemble.log.stall(follower.id());
         Credential dead = open(connect(node(true)));
 
-        var _ = follower.core().pipeline().keepAlive(dead, TIMEOUT_MS);
+        var _ = follower.core().pipeline().unary().keepAlive(dead, TIMEOUT_MS);
         ensemble.time.advance(8_000);
         ensemble.heal();
 
@@ -191,7 +191,7 @@ class ExpiryBoundTest {
         SessionStream holder = connectZooKeeper();
         open(holder);
         ensemble.log.stall(follower.id());
-        var _ = node(true).core().pipeline().markTime(TIMEOUT_MS);
+        var _ = node(true).core().pipeline().unary().markTime(TIMEOUT_MS);
         ensemble.time.advance(SOON_MS);
         holder.submit(1, 0, new Request.Sync());
         ensemble.time.advance(6_000);
@@ -217,7 +217,7 @@ class ExpiryBoundTest {
         assertThat(leader.core().isExpiryDelayed()).isFalse();
 
         new Nemesis(ensemble).inflict(fault, follower, 60_000);
-        var _ = leader.core().pipeline().markTime(TIMEOUT_MS);
+        var _ = leader.core().pipeline().unary().markTime(TIMEOUT_MS);
         ensemble.time.advance(5_000);
         crowd.forEach(session -> connect(leader).attach(session, 0));
         ensemble.time.advance(SessionExpirer.MEMBER_SILENCE_MS + 1_000);
@@ -266,12 +266,12 @@ class ExpiryBoundTest {
     }
 
     private SessionStream connect(SimNode to) {
-        return to.core().pipeline().connect(Caller.ANONYMOUS, ensemble.time, () -> {}, ResponseEncoder.NONE);
+        return to.core().pipeline().streams().connect(Caller.ANONYMOUS, ensemble.time, () -> {}, ResponseEncoder.NONE);
     }
 
     private SessionStream connectZooKeeper() {
         return follower.core()
-                .pipeline()
+                .pipeline().streams()
                 .connectUnnumbered(Caller.ANONYMOUS, ensemble.time, () -> {}, ResponseEncoder.NONE);
     }
 

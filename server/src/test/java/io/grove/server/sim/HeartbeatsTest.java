@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.command.Command;
 import io.grove.command.Expected;
-import io.grove.server.pipeline.SessionStream;
+import io.grove.server.pipeline.stream.SessionStream;
 import io.grove.server.request.Consistency;
 import io.grove.server.request.Credential;
 import io.grove.server.request.OpenSessionParams;
@@ -123,7 +123,7 @@ class HeartbeatsTest {
     }
 
     private SessionStream connect(SimNode to) {
-        return to.core().pipeline().connect(Caller.ANONYMOUS, ensemble.time, () -> {}, ResponseEncoder.NONE);
+        return to.core().pipeline().streams().connect(Caller.ANONYMOUS, ensemble.time, () -> {}, ResponseEncoder.NONE);
     }
 
     private Credential open(SessionStream stream) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.server.config.Settings;
 import io.grove.server.config.TestConfig;
-import io.grove.server.pipeline.SessionStream;
+import io.grove.server.pipeline.stream.SessionStream;
 import io.grove.server.request.Consistency;
 import io.grove.server.request.OpenSessionParams;
 import io.grove.server.request.Query;
@@ -74,7 +74,7 @@ class ManyReadersTest {
 
     private SessionStream opened() {
         SessionStream stream = member.core()
-                .pipeline()
+                .pipeline().streams()
                 .connectUnnumbered(Caller.ANONYMOUS, member.time(), () -> {}, ResponseEncoder.NONE);
         stream.open(new OpenSessionParams(30_000, "test", Map.of()));
         member.time().advance(50);

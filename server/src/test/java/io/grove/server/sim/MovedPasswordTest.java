@@ -8,7 +8,7 @@ import io.grove.command.MoveEdit;
 import io.grove.command.MoveProgress;
 import io.grove.machine.StateDigest;
 import io.grove.server.pipeline.RequestPipeline;
-import io.grove.server.pipeline.SessionStream;
+import io.grove.server.pipeline.stream.SessionStream;
 import io.grove.server.read.ContactMonitor;
 import io.grove.server.request.Credential;
 import io.grove.server.request.OpenSessionParams;
@@ -61,7 +61,7 @@ class MovedPasswordTest {
         long digest = StateDigest.moved(session) + StateDigest.moved(root, 1) + StateDigest.moved(quotas, 0);
         Command move = new Command.Move(
                 new MoveProgress(1, 1, 1, true), List.of(session, root, quotas), OptionalLong.of(digest));
-        succeed(pipeline().move(move, Caller.ENSEMBLE, 1_000));
+        succeed(pipeline().unary().move(move, Caller.ENSEMBLE, 1_000));
     }
 
     private static MoveEdit.PutZnode untouched(String path) {
@@ -170,7 +170,7 @@ class MovedPasswordTest {
 
     private SessionStream connect(SimNode node) {
         return node.core()
-                .pipeline()
+                .pipeline().streams()
                 .connectUnnumbered(Caller.ANONYMOUS, ensemble.time, () -> {}, ResponseEncoder.NONE);
     }
 
@@ -199,7 +199,7 @@ class MovedPasswordTest {
     }
 
     private void raiseLevel(int level) {
-        succeed(pipeline().raiseFeatureLevel(level, Caller.ENSEMBLE, 1_000));
+        succeed(pipeline().unary().raiseFeatureLevel(level, Caller.ENSEMBLE, 1_000));
     }
 
     private RequestPipeline pipeline() {

@@ -26,7 +26,7 @@ class NewEnsembleTest {
             SimEnsemble ensemble = new SimEnsemble(seed, SimBounds.of(seed), FeatureLevel.FIRST);
             ensemble.featureLevel = FeatureLevel.ACCESS;
             for (SimNode node : ensemble.nodes()) {
-                responses.add(node.core().pipeline().changeAccess(change, Caller.ENSEMBLE, 500));
+                responses.add(node.core().pipeline().unary().changeAccess(change, Caller.ENSEMBLE, 500));
             }
             ensemble.time.advance(1_000);
         }

@@ -159,7 +159,7 @@ class NumberedWritesTest {
             for (int i = 0; i < writes.size(); i++) {
                 Request repeat = new Request.Write(writes.get(i), session, null, i + 1);
                 ServerResponse response = scene.done(
-                        scene.at(member).node().core().pipeline().submitUnary(repeat, renewed, SimCalls.TIMEOUT_MS));
+                        scene.at(member).node().core().pipeline().unary().submitUnary(repeat, renewed, SimCalls.TIMEOUT_MS));
                 assertThat(outcome(response)).as("%s", writes.get(i)).isEqualTo(outcome(firsts.get(i)));
             }
             scene.done(scene.at(0).heartbeat(session));

@@ -3,7 +3,7 @@ package io.grove.server.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.server.pipeline.MemberCore;
-import io.grove.server.pipeline.SessionStream;
+import io.grove.server.pipeline.stream.SessionStream;
 import io.grove.server.request.ClientKind;
 import io.grove.server.request.OpenSessionParams;
 import io.grove.server.request.Reply;
@@ -39,8 +39,8 @@ final class PacedClient {
     PacedClient(MemberCore member, SimTime time, ClientKind kind) {
         this.time = time;
         stream = kind == ClientKind.GROVE
-                ? member.pipeline().connect(Caller.ANONYMOUS, time, this::drain, ResponseEncoder.NONE)
-                : member.pipeline().connectUnnumbered(Caller.ANONYMOUS, time, this::drain, ResponseEncoder.NONE);
+                ? member.pipeline().streams().connect(Caller.ANONYMOUS, time, this::drain, ResponseEncoder.NONE)
+                : member.pipeline().streams().connectUnnumbered(Caller.ANONYMOUS, time, this::drain, ResponseEncoder.NONE);
         stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "client", Map.of()));
         time.advance(100);
         assertThat(end).isNull();

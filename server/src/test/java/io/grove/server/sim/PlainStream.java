@@ -3,7 +3,7 @@ package io.grove.server.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.server.pipeline.RequestPipeline;
-import io.grove.server.pipeline.SessionStream;
+import io.grove.server.pipeline.stream.SessionStream;
 import io.grove.server.request.ClientKind;
 import io.grove.server.request.Credential;
 import io.grove.server.request.OpenSessionParams;
@@ -32,8 +32,8 @@ final class PlainStream {
         this.kind = kind;
         RequestPipeline pipeline = member.core().pipeline();
         stream = kind == ClientKind.GROVE
-                ? pipeline.connect(Caller.ANONYMOUS, member.time(), () -> {}, this::encode)
-                : pipeline.connectUnnumbered(Caller.ANONYMOUS, member.time(), () -> {}, this::encode);
+                ? pipeline.streams().connect(Caller.ANONYMOUS, member.time(), () -> {}, this::encode)
+                : pipeline.streams().connectUnnumbered(Caller.ANONYMOUS, member.time(), () -> {}, this::encode);
     }
 
     private OutboundFrame encode(OutboundFrame.ResponseFrame frame) {

@@ -3,7 +3,7 @@ package io.grove.server.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.command.Command;
-import io.grove.server.pipeline.SessionStream;
+import io.grove.server.pipeline.stream.SessionStream;
 import io.grove.server.request.OpenSessionParams;
 import io.grove.server.request.Request;
 import io.grove.server.request.ServerResponse;
@@ -178,7 +178,7 @@ class ReadRoundsTest {
     void readDoesNotSucceedOnceTheSessionsExpiryIsProposed(boolean atLeader) {
         SessionStream stream = node(atLeader)
                 .core()
-                .pipeline()
+                .pipeline().streams()
                 .connect(Caller.ANONYMOUS, ensemble.time, () -> {}, ResponseEncoder.NONE);
         stream.open(new OpenSessionParams(1_000, "test", Map.of()));
         ensemble.time.advance(SOON_MS);
@@ -213,13 +213,13 @@ class ReadRoundsTest {
     private long write() {
         Request create = new Request.Write(new Command.Create("/a", null, CreateMode.PERSISTENT, SessionId.NONE), null);
         CompletableFuture<ServerResponse> written =
-                node(true).core().pipeline().submitUnary(create, Caller.ANONYMOUS, TIMEOUT_MS);
+                node(true).core().pipeline().unary().submitUnary(create, Caller.ANONYMOUS, TIMEOUT_MS);
         ensemble.time.advance(SOON_MS);
         return zxidOf(written);
     }
 
     private static CompletableFuture<ServerResponse> sync(SimNode node) {
-        return node.core().pipeline().submitUnary(new Request.Sync(), Caller.ANONYMOUS, TIMEOUT_MS);
+        return node.core().pipeline().unary().submitUnary(new Request.Sync(), Caller.ANONYMOUS, TIMEOUT_MS);
     }
 
     private static long zxidOf(CompletableFuture<ServerResponse> call) {

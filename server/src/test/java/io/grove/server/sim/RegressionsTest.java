@@ -2,7 +2,7 @@ package io.grove.server.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grove.server.pipeline.SessionStream;
+import io.grove.server.pipeline.stream.SessionStream;
 import io.grove.server.request.OpenSessionParams;
 import io.grove.server.session.OutboundFrame;
 import io.grove.server.session.ResponseEncoder;
@@ -21,7 +21,7 @@ class RegressionsTest {
         ensemble.time.advance(2_000);
         SessionStream stream = ensemble.cores
                 .get(0)
-                .pipeline()
+                .pipeline().streams()
                 .connect(Caller.ANONYMOUS, ensemble.time, () -> {}, ResponseEncoder.NONE);
         stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "test", Map.of()));
         ensemble.time.advance(5_000);

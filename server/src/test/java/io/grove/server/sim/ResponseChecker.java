@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
+import io.grove.command.ErrorCode;
 import io.grove.level2.LevelTwo;
 import io.grove.machine.Applied;
 import io.grove.machine.CoordinationMachine;
@@ -31,7 +32,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /** Checks each response of one session against the oracle's state at the response's zxid. */
 final class ResponseChecker {
@@ -142,6 +142,7 @@ final class ResponseChecker {
             case Command.Barrier _ -> checkForgottenRejection(sent, (Reply.Rejection) response.reply());
             case Command.Rejected rejected
             when rejected.cause() == Command.Rejected.Cause.DENIAL -> checkDenied(sent, applied, response.reply());
+            case Command.Rejected rejected -> checkRejectedRequest(rejected, (Reply.Rejection) response.reply());
             default -> checkResult(applied, response.reply());
         }
         assertThat(response.writeZxid()).isLessThanOrEqualTo(response.zxid());
@@ -155,6 +156,11 @@ final class ResponseChecker {
                 .as("SESSION_FIFO: a read saw write %s, which came after it", sent.writeNumber)
                 .allMatch(zxid -> zxid < response.writeZxid());
         ensemble.acknowledgedZxid = Math.max(ensemble.acknowledgedZxid, response.writeZxid());
+    }
+
+    private static void checkRejectedRequest(Command.Rejected logged, Reply.Rejection rejection) {
+        assertThat(logged.code()).isIn(ErrorCode.TOO_LARGE, ErrorCode.OVERLOADED);
+        assertThat(rejection).isEqualTo(Reply.Rejection.of(logged.failure(), logged.explanationWithPath(), 0));
     }
 
     /** From level 3 on, a resent write gets the explanation of its failure too. */
@@ -181,11 +187,21 @@ final class ResponseChecker {
     private void checkDenied(SimClient.Sent sent, Applied standIn, Reply reply) {
         Command write = ((Request.Write) sent.request).command();
         CommandEnvelope original = CommandEnvelope.ofEnsemble(standIn.envelope().caller(), owned(write));
-        assertThat(LongStream.range(sent.acknowledgedZxid, standIn.writeZxid())
-                        .mapToObj(zxid -> CoordinationMachine.apply(ensemble.oracle.stateAt(zxid), 0, original))
-                        .flatMap(trial -> Stream.of(Reply.of(trial), Reply.of(unexplained(trial)))))
+        List<Reply.Rejection> errors = LongStream.range(sent.acknowledgedZxid, standIn.writeZxid())
+                .mapToObj(zxid -> Reply.of(CoordinationMachine.apply(ensemble.oracle.stateAt(zxid), 0, original)))
+                .filter(Reply.Rejection.class::isInstance)
+                .map(Reply.Rejection.class::cast)
+                .toList();
+        Reply.Rejection actual = (Reply.Rejection) reply;
+        // The log lacks the metadata below level 3, and the text about an invalid ACL at every level.
+        boolean isShort = sent.isResent
+                && (LevelTwo.appliesAt(ensemble.oracle.stateAt(sent.acknowledgedZxid).featureLevel())
+                        || actual.reason() == RejectionReason.INVALID_ACL);
+        assertThat(errors)
                 .as("result of %s", write)
-                .contains(reply);
+                .anyMatch(error -> isShort
+                        ? error.reason() == actual.reason() && error.failedOperation() == actual.failedOperation()
+                        : error.equals(actual));
     }
 
     private Command owned(Command write) {

@@ -12,7 +12,7 @@ import io.grove.command.Expected;
 import io.grove.command.FeatureLevel;
 import io.grove.command.Result;
 import io.grove.machine.Applied;
-import io.grove.server.pipeline.SessionStream;
+import io.grove.server.pipeline.stream.SessionStream;
 import io.grove.server.request.Consistency;
 import io.grove.server.request.OpenSessionParams;
 import io.grove.server.request.Query;
@@ -114,7 +114,7 @@ class RevocationSimulationTest {
 
     private void prepare() {
         ensemble.time.advance(1_000);
-        settle(ensemble.anyNode().core().pipeline().raiseFeatureLevel(FeatureLevel.ACCESS, Caller.ENSEMBLE, 1_000));
+        settle(ensemble.anyNode().core().pipeline().unary().raiseFeatureLevel(FeatureLevel.ACCESS, Caller.ENSEMBLE, 1_000));
         settle(write(States.create(CLOSED.value(), null)));
         settle(write(new Command.SetAcl(SystemPaths.ZOOKEEPER, Acl.WORLD_READ, OptionalLong.empty())));
         settle(change(List.of(
@@ -129,7 +129,7 @@ class RevocationSimulationTest {
     }
 
     private CompletableFuture<ServerResponse> write(Command command) {
-        return ensemble.anyNode().core().pipeline().submitUnary(new Request.Write(command, null), Caller.ENSEMBLE, 500);
+        return ensemble.anyNode().core().pipeline().unary().submitUnary(new Request.Write(command, null), Caller.ENSEMBLE, 500);
     }
 
     private CompletableFuture<ServerResponse> change(List<AccessEdit> edits) {
@@ -138,7 +138,7 @@ class RevocationSimulationTest {
 
     private static CompletableFuture<ServerResponse> change(SimNode node, List<AccessEdit> edits) {
         return node.core()
-                .pipeline()
+                .pipeline().unary()
                 .changeAccess(new Command.ChangeAccess(edits, OptionalLong.empty()), Caller.ENSEMBLE, 500);
     }
 
@@ -188,7 +188,9 @@ class RevocationSimulationTest {
             boolean isDone = applied.result() instanceof Result.DataSet;
             boolean isRejected =
                     applied.result() instanceof Result.Failure failure && failure.code() == ErrorCode.NO_AUTH;
-            if (applied.writeZxid() == zxid && (isDone || isRejected)) {
+            // A write that was rejected before the log was checked at an earlier zxid.
+            boolean isChecked = !(applied.envelope().command() instanceof Command.Rejected);
+            if (applied.writeZxid() == zxid && isChecked && (isDone || isRejected)) {
                 assertThat(isDone).as("the write at %s", zxid).isEqualTo(isAllowed(zxid));
                 count("write " + isDone);
                 if (missing(zxid).contains(GIVING.get(0))) {
@@ -231,7 +233,7 @@ class RevocationSimulationTest {
         Client(SimNode member, ZnodePath watched) {
             this.watched = watched;
             node = member.clock();
-            stream = member.core().pipeline().connect(Caller.ANONYMOUS, node, this::drain, ResponseEncoder.NONE);
+            stream = member.core().pipeline().streams().connect(Caller.ANONYMOUS, node, this::drain, ResponseEncoder.NONE);
             node.execute(() -> stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "ann", Map.of())));
         }
 

@@ -2,7 +2,7 @@ package io.grove.server.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grove.server.pipeline.SessionStream;
+import io.grove.server.pipeline.stream.SessionStream;
 import io.grove.server.request.ClientKind;
 import io.grove.server.request.Credential;
 import io.grove.server.request.OpenSessionParams;
@@ -37,8 +37,8 @@ final class ScriptedClient {
     ScriptedClient(SimEnsemble ensemble, int member, Caller caller, ClientKind kind, Credential resumed) {
         SimNode node = ensemble.nodes().get(member);
         stream = kind == ClientKind.GROVE
-                ? node.core().pipeline().connect(caller, node.clock(), this::drain, ResponseEncoder.NONE)
-                : node.core().pipeline().connectUnnumbered(caller, node.clock(), this::drain, ResponseEncoder.NONE);
+                ? node.core().pipeline().streams().connect(caller, node.clock(), this::drain, ResponseEncoder.NONE)
+                : node.core().pipeline().streams().connectUnnumbered(caller, node.clock(), this::drain, ResponseEncoder.NONE);
         if (resumed == null) {
             stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "client", Map.of()));
         } else {

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.access.Tenant.Limits;
 import io.grove.command.Command;
-import io.grove.server.pipeline.ConnectionReserve;
 import io.grove.server.pipeline.RequestPipeline;
-import io.grove.server.pipeline.SessionStream;
+import io.grove.server.pipeline.sessions.ConnectionReserve;
+import io.grove.server.pipeline.stream.SessionStream;
 import io.grove.server.request.Credential;
 import io.grove.server.request.OpenSessionParams;
 import io.grove.server.request.Reply;

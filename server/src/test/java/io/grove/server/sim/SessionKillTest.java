@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.command.FeatureLevel;
 import io.grove.server.pipeline.RequestPipeline;
-import io.grove.server.pipeline.SessionStream;
+import io.grove.server.pipeline.stream.SessionStream;
 import io.grove.server.request.Credential;
 import io.grove.server.request.OpenSessionParams;
 import io.grove.server.request.RejectionReason;
@@ -33,9 +33,9 @@ class SessionKillTest {
     @BeforeEach
     void openASession() {
         ensemble.time.advance(2_000);
-        reply(pipeline().raiseFeatureLevel(FeatureLevel.ACCESS, Caller.ENSEMBLE, 1_000));
+        reply(pipeline().unary().raiseFeatureLevel(FeatureLevel.ACCESS, Caller.ENSEMBLE, 1_000));
         Reply.SessionOpened opened = (Reply.SessionOpened)
-                reply(pipeline().openSession(new OpenSessionParams(TIMEOUT_MS, "", Map.of()), Caller.ANONYMOUS, 1_000));
+                reply(pipeline().unary().openSession(new OpenSessionParams(TIMEOUT_MS, "", Map.of()), Caller.ANONYMOUS, 1_000));
         session = new Credential(opened.sessionId(), opened.secret());
     }
 
@@ -84,9 +84,9 @@ class SessionKillTest {
         kill(false);
 
         Credential guessed = new Credential(session.sessionId(), new byte[16]);
-        assertRejected(reply(pipeline().closeSession(guessed, Caller.ANONYMOUS, 1_000)), RejectionReason.WRONG_SECRET);
+        assertRejected(reply(pipeline().unary().closeSession(guessed, Caller.ANONYMOUS, 1_000)), RejectionReason.WRONG_SECRET);
         assertThat(isLocked()).isTrue();
-        reply(pipeline().closeSession(session, Caller.ANONYMOUS, 1_000));
+        reply(pipeline().unary().closeSession(session, Caller.ANONYMOUS, 1_000));
         assertThat(isLocked()).isFalse();
     }
 
@@ -116,7 +116,7 @@ class SessionKillTest {
     }
 
     private void finishUpgrade() {
-        reply(pipeline().raiseFeatureLevel(FeatureLevel.ONE_HOLDER, Caller.ENSEMBLE, 1_000));
+        reply(pipeline().unary().raiseFeatureLevel(FeatureLevel.ONE_HOLDER, Caller.ENSEMBLE, 1_000));
     }
 
     private void lock() {
@@ -126,7 +126,7 @@ class SessionKillTest {
 
     private Reply create(String path) {
         Request write = new Request.Write(UnaryScene.create(path, CreateMode.EPHEMERAL), session);
-        return reply(pipeline().submitUnary(write, Caller.ANONYMOUS, 1_000));
+        return reply(pipeline().unary().submitUnary(write, Caller.ANONYMOUS, 1_000));
     }
 
     private boolean isLocked() {
@@ -134,13 +134,13 @@ class SessionKillTest {
     }
 
     private Reply kill(boolean isNow) {
-        return reply(pipeline().killSession(session.sessionId(), isNow, Caller.ENSEMBLE, 1_000));
+        return reply(pipeline().unary().killSession(session.sessionId(), isNow, Caller.ENSEMBLE, 1_000));
     }
 
     /** Attaches as a ZooKeeper client, which learns of the expiry only when its ephemerals are gone. */
     private SessionStream attach() {
         SessionStream stream =
-                pipeline().connectUnnumbered(Caller.ANONYMOUS, ensemble.time, () -> {}, ResponseEncoder.NONE);
+                pipeline().streams().connectUnnumbered(Caller.ANONYMOUS, ensemble.time, () -> {}, ResponseEncoder.NONE);
         stream.attach(session, 0);
         ensemble.time.advance(SOON_MS);
         return stream;

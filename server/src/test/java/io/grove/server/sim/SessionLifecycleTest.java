@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grove.command.Command;
 import io.grove.command.Expected;
 import io.grove.server.pipeline.MemberCore;
-import io.grove.server.pipeline.SessionStream;
+import io.grove.server.pipeline.stream.SessionStream;
 import io.grove.server.request.Credential;
 import io.grove.server.request.OpenSessionParams;
 import io.grove.server.request.RejectionReason;
@@ -180,7 +180,7 @@ class SessionLifecycleTest {
         MemberCore member = ensemble.cores.get(0);
         // Ten at a time, so that some sessions are not yet applied when the next is checked.
         for (int i = 0; i < 3 * SimEnsemble.SESSIONS_MAX; i++) {
-            var _ = member.pipeline()
+            var _ = member.pipeline().unary()
                     .openSession(new OpenSessionParams(TIMEOUT_MS, "", Map.of()), Caller.ANONYMOUS, 500);
             ensemble.time.advance(i % 10 == 0 ? 10 : 0);
         }
@@ -190,12 +190,12 @@ class SessionLifecycleTest {
                 .isBetween(SimEnsemble.SESSIONS_MAX * 96 / 100, SimEnsemble.SESSIONS_MAX * 98 / 100);
         for (int i = 0; i < 20; i++) {
             Caller other = Caller.ANONYMOUS.with(new Identity(Identity.IP, "10.0.0." + i));
-            var _ = member.pipeline().openSession(new OpenSessionParams(TIMEOUT_MS, "", Map.of()), other, 500);
+            var _ = member.pipeline().unary().openSession(new OpenSessionParams(TIMEOUT_MS, "", Map.of()), other, 500);
         }
         ensemble.time.advance(500);
         assertThat(ensemble.oracle.state().sessions().clientCount()).isEqualTo(SimEnsemble.SESSIONS_MAX);
 
-        ServerResponse rejected = member.pipeline()
+        ServerResponse rejected = member.pipeline().unary()
                 .openSession(new OpenSessionParams(TIMEOUT_MS, "", Map.of()), Caller.ANONYMOUS, 500)
                 .join();
         stream.open(new OpenSessionParams(TIMEOUT_MS, "", Map.of()));
@@ -230,7 +230,7 @@ class SessionLifecycleTest {
 
     private SessionStream connect(int member) {
         MemberCore core = ensemble.cores.get(member);
-        return core.pipeline().connect(Caller.ANONYMOUS, ensemble.time, () -> {}, ResponseEncoder.NONE);
+        return core.pipeline().streams().connect(Caller.ANONYMOUS, ensemble.time, () -> {}, ResponseEncoder.NONE);
     }
 
     private Credential open(SessionStream on, long timeoutMs) {

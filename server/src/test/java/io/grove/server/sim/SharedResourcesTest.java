@@ -11,7 +11,7 @@ import io.grove.server.config.Settings;
 import io.grove.server.config.TestConfig;
 import io.grove.server.endpoint.AuditedRequests;
 import io.grove.server.pipeline.RequestPipeline;
-import io.grove.server.pipeline.SessionStream;
+import io.grove.server.pipeline.stream.SessionStream;
 import io.grove.server.request.Consistency;
 import io.grove.server.request.Credential;
 import io.grove.server.request.OpenSessionParams;
@@ -87,7 +87,7 @@ class SharedResourcesTest {
     }
 
     @Test
-    void aThrottledWriteLeavesABarrierInTheLogOnlyOnAStream() {
+    void aThrottledWriteLeavesARejectionInTheLogOnlyOnAStream() {
         addTenant(new Limits(0, 0, 0, 0, 1, 1));
         Client client = new Client(OWNER);
         Request set = new Request.Write(new Command.SetData(ROOT, new byte[100], Expected.ANY), null);
@@ -103,7 +103,7 @@ class SharedResourcesTest {
                         reply instanceof Reply.Rejection rejection && rejection.reason() == RejectionReason.OVERLOADED)
                 .count();
         assertThat(rejected).isGreaterThan(10);
-        assertThat(loggedAfter(before)).filteredOn("Barrier"::equals).hasSize((int) rejected);
+        assertThat(loggedAfter(before)).filteredOn("Rejected"::equals).hasSize((int) rejected);
 
         before = ensemble.oracle.zxid();
         List<CompletableFuture<ServerResponse>> calls = IntStream.range(0, 20)
@@ -151,7 +151,7 @@ class SharedResourcesTest {
         assertThat(((Reply.Rejection) last).metadata()).containsEntry(Reply.Rejection.LIMITED_BY, "sessions");
         assertThat(open(small, Map.of("pod", "billing-7"))).isInstanceOf(Reply.SessionOpened.class);
         Request create = new Request.Write(States.create("/other", new byte[100]), null);
-        CompletableFuture<ServerResponse> created = small.core().pipeline().submitUnary(create, OWNER, 1_000);
+        CompletableFuture<ServerResponse> created = small.core().pipeline().unary().submitUnary(create, OWNER, 1_000);
         small.time().advance(50);
         assertThat(created.join().isRejected()).isFalse();
     }
@@ -179,7 +179,7 @@ class SharedResourcesTest {
 
     private static Reply open(SimMember small, Map<String, String> labels) {
         CompletableFuture<ServerResponse> response =
-                small.core().pipeline().openSession(new OpenSessionParams(60_000, "", labels), Caller.ANONYMOUS, 1_000);
+                small.core().pipeline().unary().openSession(new OpenSessionParams(60_000, "", labels), Caller.ANONYMOUS, 1_000);
         small.time().advance(20);
         return response.join().reply();
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.server.config.Settings;
 import io.grove.server.pipeline.RequestPipeline;
-import io.grove.server.pipeline.SessionStream;
+import io.grove.server.pipeline.stream.SessionStream;
 import io.grove.server.read.ContactMonitor;
 import io.grove.server.request.ClientKind;
 import io.grove.server.request.Consistency;
@@ -80,7 +80,7 @@ class ShortOutageTest {
     void readWithoutContactWaitsForCurrentData() {
         SessionStream stream = open(ClientKind.ZOOKEEPER, LONG_TIMEOUT_MS);
         ensemble.log.cut(follower.id());
-        var _ = node(true).core().pipeline().markTime(1_000);
+        var _ = node(true).core().pipeline().unary().markTime(1_000);
         ensemble.time.advance(6_000);
         long zxid = ensemble.oracle.zxid();
 
@@ -213,8 +213,8 @@ class ShortOutageTest {
     private SessionStream connect(SimNode to, ClientKind kind) {
         RequestPipeline pipeline = to.core().pipeline();
         return kind == ClientKind.GROVE
-                ? pipeline.connect(Caller.ANONYMOUS, ensemble.time, () -> {}, ResponseEncoder.NONE)
-                : pipeline.connectUnnumbered(Caller.ANONYMOUS, ensemble.time, () -> {}, ResponseEncoder.NONE);
+                ? pipeline.streams().connect(Caller.ANONYMOUS, ensemble.time, () -> {}, ResponseEncoder.NONE)
+                : pipeline.streams().connectUnnumbered(Caller.ANONYMOUS, ensemble.time, () -> {}, ResponseEncoder.NONE);
     }
 
     private SessionStream open(ClientKind kind, long timeoutMs) {

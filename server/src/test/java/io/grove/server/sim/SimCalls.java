@@ -8,7 +8,7 @@ import io.grove.server.longpoll.LockClaim;
 import io.grove.server.longpoll.PollCall;
 import io.grove.server.longpoll.Recipe;
 import io.grove.server.longpoll.UnlockCall;
-import io.grove.server.pipeline.Proof;
+import io.grove.server.pipeline.checks.Proof;
 import io.grove.server.request.Consistency;
 import io.grove.server.request.Credential;
 import io.grove.server.request.Departure;
@@ -36,15 +36,15 @@ record SimCalls(SimNode node) {
 
     CompletableFuture<ServerResponse> open() {
         OpenSessionParams params = new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "test", Map.of());
-        return node.core().pipeline().openSession(params, Caller.ANONYMOUS, TIMEOUT_MS);
+        return node.core().pipeline().unary().openSession(params, Caller.ANONYMOUS, TIMEOUT_MS);
     }
 
     CompletableFuture<ServerResponse> heartbeat(Credential session) {
-        return node.core().pipeline().keepAlive(session, TIMEOUT_MS);
+        return node.core().pipeline().unary().keepAlive(session, TIMEOUT_MS);
     }
 
     CompletableFuture<ServerResponse> close(Credential session) {
-        return node.core().pipeline().closeSession(session, Caller.ANONYMOUS, TIMEOUT_MS);
+        return node.core().pipeline().unary().closeSession(session, Caller.ANONYMOUS, TIMEOUT_MS);
     }
 
     CompletableFuture<ServerResponse> lock(LockClaim claim, long waitMs) {
@@ -58,7 +58,7 @@ record SimCalls(SimNode node) {
     CompletableFuture<ServerResponse> holders(String path) {
         Request read = new Request.Read(
                 new Query.LockHolders(new ZnodePath(path)), new ReadOptions(Consistency.LINEARIZABLE, 0));
-        return node.core().pipeline().submitUnary(read, Caller.ANONYMOUS, TIMEOUT_MS);
+        return node.core().pipeline().unary().submitUnary(read, Caller.ANONYMOUS, TIMEOUT_MS);
     }
 
     CompletableFuture<ServerResponse> poll(String path, long fromZxid, long waitMs) {
@@ -69,7 +69,7 @@ record SimCalls(SimNode node) {
     /** Write number 0 means an ordinary, unnumbered unary write. */
     CompletableFuture<ServerResponse> write(Credential session, long number, Command command) {
         Request write = new Request.Write(command, session, null, number);
-        return node.core().pipeline().submitUnary(write, Caller.ANONYMOUS, TIMEOUT_MS);
+        return node.core().pipeline().unary().submitUnary(write, Caller.ANONYMOUS, TIMEOUT_MS);
     }
 
     CallContext context() {

@@ -2,7 +2,7 @@ package io.grove.server.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grove.server.pipeline.SessionStream;
+import io.grove.server.pipeline.stream.SessionStream;
 import io.grove.server.request.Credential;
 import io.grove.server.request.OpenSessionParams;
 import io.grove.server.request.RejectionReason;

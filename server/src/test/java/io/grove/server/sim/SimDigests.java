@@ -89,14 +89,14 @@ final class SimDigests {
     /** Whether any member doubts its own state, or sees a member that has diverged. */
     boolean isAnyInDoubt() {
         return processes.values().stream()
-                .anyMatch(process -> !process.exchange().doubt().isEmpty()
-                        || process.exchange().differingCount() > 0);
+                .anyMatch(process -> !process.exchange().divergence().doubt().isEmpty()
+                        || process.exchange().divergence().differingCount() > 0);
     }
 
     /** Lowest of the zxids at which each member last agreed with another. */
     long agreedZxid() {
         return processes.values().stream()
-                .mapToLong(process -> process.exchange().agreedZxid())
+                .mapToLong(process -> process.exchange().divergence().agreedZxid())
                 .min()
                 .orElse(0);
     }

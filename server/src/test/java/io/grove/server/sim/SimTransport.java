@@ -1,6 +1,6 @@
 package io.grove.server.sim;
 
-import io.grove.server.pipeline.SessionStream;
+import io.grove.server.pipeline.stream.SessionStream;
 import io.grove.server.session.OutboundFrame;
 import io.grove.server.session.ResponseEncoder;
 import io.grove.tree.Caller;
@@ -47,7 +47,7 @@ final class SimTransport {
         this.listener = listener;
         this.up = new Wire(ensemble.time, ensemble.random, 3);
         this.down = new Wire(ensemble.time, ensemble.random, 3);
-        this.stream = node.core().pipeline().connect(Caller.ANONYMOUS, clock, this::drain, ResponseEncoder.NONE);
+        this.stream = node.core().pipeline().streams().connect(Caller.ANONYMOUS, clock, this::drain, ResponseEncoder.NONE);
         node.whenCrashed(() -> down.send(this::crashed));
     }
 

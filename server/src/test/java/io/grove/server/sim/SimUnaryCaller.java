@@ -87,7 +87,7 @@ final class SimUnaryCaller {
     private void write(int call) {
         byte[] data = Integer.toString(call).getBytes(StandardCharsets.US_ASCII);
         Command create = new Command.Create("/n-", data, CreateMode.PERSISTENT_SEQUENTIAL, SessionId.NONE);
-        call(pipeline -> pipeline.submitUnary(new Request.Write(create, null), Caller.ANONYMOUS, WAIT_MS), response -> {
+        call(pipeline -> pipeline.unary().submitUnary(new Request.Write(create, null), Caller.ANONYMOUS, WAIT_MS), response -> {
             replies.put(call, response.reply());
             if (response.reply() instanceof Reply.Written) {
                 ensemble.acknowledgedZxid = Math.max(ensemble.acknowledgedZxid, response.writeZxid());
@@ -105,7 +105,7 @@ final class SimUnaryCaller {
         });
         if (!sessions.isEmpty()) {
             SessionId victim = sessions.get(ensemble.random.nextInt(sessions.size()));
-            call(pipeline -> pipeline.killSession(victim, true, Caller.ANONYMOUS, WAIT_MS), response -> {
+            call(pipeline -> pipeline.unary().killSession(victim, true, Caller.ANONYMOUS, WAIT_MS), response -> {
                 if (!response.isRejected()) {
                     assertThat(ensemble.oracle.state().sessions().find(victim))
                             .as("KILLED_IS_GONE")
@@ -119,7 +119,7 @@ final class SimUnaryCaller {
         long acknowledgedZxid = ensemble.acknowledgedZxid;
         Request read = new Request.Read(new Query.Exists(ZnodePath.ROOT), new ReadOptions(Consistency.LINEARIZABLE, 0));
         call(
-                pipeline -> pipeline.submitUnary(ensemble.oracle.sabotage.asked(read), Caller.ANONYMOUS, WAIT_MS),
+                pipeline -> pipeline.unary().submitUnary(ensemble.oracle.sabotage.asked(read), Caller.ANONYMOUS, WAIT_MS),
                 response -> {
                     if (!response.isRejected()) {
                         assertThat(response.zxid()).as("LINEARIZABLE_READ").isGreaterThanOrEqualTo(acknowledgedZxid);

@@ -2,7 +2,7 @@ package io.grove.server.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grove.server.pipeline.SessionStream;
+import io.grove.server.pipeline.stream.SessionStream;
 import io.grove.server.request.OpenSessionParams;
 import io.grove.server.session.OutboundFrame;
 import io.grove.server.session.ResponseEncoder;
@@ -19,7 +19,7 @@ class SingleMemberStartTest {
         member.stepDown();
         member.time().advance(1);
         SessionStream stream =
-                member.core().pipeline().connect(Caller.ANONYMOUS, member.time(), () -> {}, ResponseEncoder.NONE);
+                member.core().pipeline().streams().connect(Caller.ANONYMOUS, member.time(), () -> {}, ResponseEncoder.NONE);
 
         stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "early", Map.of()));
         assertThat(stream.outbox().poll()).isNull();

@@ -2,9 +2,9 @@ package io.grove.server.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grove.server.pipeline.Credentials;
-import io.grove.server.pipeline.Proof;
-import io.grove.server.pipeline.SessionStream;
+import io.grove.server.pipeline.checks.Credentials;
+import io.grove.server.pipeline.checks.Proof;
+import io.grove.server.pipeline.stream.SessionStream;
 import io.grove.server.request.OpenSessionParams;
 import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply;
@@ -74,7 +74,7 @@ class SkewedMemberTest implements TokenVerifier {
 
     private SessionStream opened(Proof proof) {
         SessionStream stream =
-                member.core().pipeline().connect(Caller.ANONYMOUS, member.time(), () -> {}, ResponseEncoder.NONE);
+                member.core().pipeline().streams().connect(Caller.ANONYMOUS, member.time(), () -> {}, ResponseEncoder.NONE);
         stream.expireWith(proof);
         stream.open(new OpenSessionParams(30_000, "client", Map.of()));
         member.time().advance(100);

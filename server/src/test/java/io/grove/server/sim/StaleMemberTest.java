@@ -7,11 +7,11 @@ import io.grove.access.PathMode;
 import io.grove.command.Command;
 import io.grove.command.FeatureLevel;
 import io.grove.server.config.Settings;
-import io.grove.server.pipeline.Credentials;
-import io.grove.server.pipeline.Proof;
 import io.grove.server.pipeline.RequestPipeline;
-import io.grove.server.pipeline.SessionStream;
-import io.grove.server.pipeline.WatchStream;
+import io.grove.server.pipeline.checks.Credentials;
+import io.grove.server.pipeline.checks.Proof;
+import io.grove.server.pipeline.stream.SessionStream;
+import io.grove.server.pipeline.stream.WatchStream;
 import io.grove.server.read.ContactMonitor;
 import io.grove.server.request.OpenSessionParams;
 import io.grove.server.request.RejectionReason;
@@ -46,7 +46,7 @@ class StaleMemberTest {
     private static final long CONTACT_LOST_MS = 6_000;
 
     private final SimEnsemble ensemble =
-            SimEnsemble.withDefaultTiming(1, config -> config.with(Settings.AUTHENTICATION_REQUIRED, true));
+            SimEnsemble.withDefaultTiming(1, FeatureLevel.FIRST, config -> config.with(Settings.AUTHENTICATION_REQUIRED, true));
     private RequestPipeline leader;
     private SimNode stale;
 
@@ -65,7 +65,7 @@ class StaleMemberTest {
     @Test
     void writeThatNeedsAFeatureLevelIsNotRejectedPermanently() {
         Request add = new Request.Write(new Command.Add(ZnodePath.ROOT, 1), null);
-        assertThat(reply(stale.core().pipeline().submitUnary(add, Caller.ANONYMOUS, 1_000)))
+        assertThat(reply(stale.core().pipeline().unary().submitUnary(add, Caller.ANONYMOUS, 1_000)))
                 .isInstanceOfSatisfying(
                         Reply.Rejection.class,
                         rejection -> assertThat(rejection.reason()).isEqualTo(RejectionReason.UNIMPLEMENTED));
@@ -73,7 +73,7 @@ class StaleMemberTest {
         closePath();
         ensemble.time.advance(CONTACT_LOST_MS);
 
-        assertThat(reply(stale.core().pipeline().submitUnary(add, Caller.ANONYMOUS, 1_000)))
+        assertThat(reply(stale.core().pipeline().unary().submitUnary(add, Caller.ANONYMOUS, 1_000)))
                 .isEqualTo(ContactMonitor.BEHIND);
     }
 
@@ -100,7 +100,7 @@ class StaleMemberTest {
         bind(Workload.ANN.identities().get(0));
 
         WatchStream stream = stale.core()
-                .pipeline()
+                .pipeline().streams()
                 .watch(
                         new Watch(1, CLOSED, WatchMode.PERSISTENT),
                         OptionalLong.empty(),
@@ -139,7 +139,7 @@ class StaleMemberTest {
 
     private WatchStream watchRoot() {
         Watch watch = new Watch(1, ZnodePath.ROOT, WatchMode.PERSISTENT);
-        return stale.core().pipeline().watch(watch, OptionalLong.empty(), Workload.ANN, ensemble.time, () -> {});
+        return stale.core().pipeline().streams().watch(watch, OptionalLong.empty(), Workload.ANN, ensemble.time, () -> {});
     }
 
     @Test
@@ -152,7 +152,7 @@ class StaleMemberTest {
 
         Request create = new Request.Write(States.create("/closed/a", null), null);
         CompletableFuture<ServerResponse> write =
-                stale.core().pipeline().submitUnary(create, Caller.ANONYMOUS.with(group), 2_000);
+                stale.core().pipeline().unary().submitUnary(create, Caller.ANONYMOUS.with(group), 2_000);
         catchUp();
 
         assertThat(reply(write)).isEqualTo(ContactMonitor.BEHIND);
@@ -193,7 +193,7 @@ class StaleMemberTest {
     }
 
     private SessionStream openAtStale(Caller caller) {
-        SessionStream stream = stale.core().pipeline().connect(caller, ensemble.time, () -> {}, ResponseEncoder.NONE);
+        SessionStream stream = stale.core().pipeline().streams().connect(caller, ensemble.time, () -> {}, ResponseEncoder.NONE);
         stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "test", Map.of()));
         ensemble.time.advance(SOON_MS);
         assertThat(stream.outbox().poll()).isInstanceOf(OutboundFrame.Opened.class);
@@ -212,7 +212,7 @@ class StaleMemberTest {
         closePath();
         stale.restart();
 
-        CompletableFuture<ServerResponse> synced = stale.core().pipeline().awaitNewestPolicy(Caller.ANONYMOUS, 2_000);
+        CompletableFuture<ServerResponse> synced = stale.core().pipeline().unary().awaitNewestPolicy(Caller.ANONYMOUS, 2_000);
         long zxid = ensemble.oracle.zxid();
         catchUp();
 
@@ -228,9 +228,9 @@ class StaleMemberTest {
         RequestPipeline pipeline = stale.core().pipeline();
         Command limit = new Command.SetQuota(CLOSED, Quota.NONE);
 
-        var killed = pipeline.killSession(new SessionId(1L << 40), true, Caller.ANONYMOUS, 2_000);
-        var limited = pipeline.submitUnary(new Request.Write(limit, null), Caller.ANONYMOUS, 2_000);
-        var synced = pipeline.awaitNewestPolicy(Caller.ANONYMOUS, 2_000);
+        var killed = pipeline.unary().killSession(new SessionId(1L << 40), true, Caller.ANONYMOUS, 2_000);
+        var limited = pipeline.unary().submitUnary(new Request.Write(limit, null), Caller.ANONYMOUS, 2_000);
+        var synced = pipeline.unary().awaitNewestPolicy(Caller.ANONYMOUS, 2_000);
         catchUp();
 
         assertThat(List.of(reply(killed), reply(limited)))
@@ -258,7 +258,7 @@ class StaleMemberTest {
         ensemble.log.cut(stale.id());
         ensemble.time.advance(CONTACT_LOST_MS);
 
-        assertThat(reply(stale.core().pipeline().killSession(new SessionId(-1), true, Caller.ENSEMBLE, 1_000)))
+        assertThat(reply(stale.core().pipeline().unary().killSession(new SessionId(-1), true, Caller.ENSEMBLE, 1_000)))
                 .isEqualTo(ContactMonitor.BEHIND);
     }
 

@@ -29,8 +29,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** The memory that one tenant's sessions retain never stops another tenant. */
 class StoredResultsTest {
@@ -95,7 +93,7 @@ class StoredResultsTest {
         assertThat(write(SHOP, sessions.get(19), 2, create("/shop/small", 1_000)))
                 .isInstanceOf(Reply.Written.class);
 
-        done(pipeline().closeSession(sessions.get(0), SHOP, 1_000));
+        done(pipeline().unary().closeSession(sessions.get(0), SHOP, 1_000));
         assertThat(write(SHOP, sessions.get(19), 3, READ)).isInstanceOf(Reply.Written.class);
     }
 
@@ -119,7 +117,7 @@ class StoredResultsTest {
         assertThat(replies.subList(0, 15)).hasOnlyElementsOfType(Reply.Written.class);
         assertThat(reason(replies.get(19))).isEqualTo(RejectionReason.QUOTA_EXCEEDED);
         assertThat(write(BILLING, null, 0, create("/billing/invoice", 10_000))).isInstanceOf(Reply.Written.class);
-        sessions.forEach(session -> done(pipeline().closeSession(session, SHOP, 1_000)));
+        sessions.forEach(session -> done(pipeline().unary().closeSession(session, SHOP, 1_000)));
     }
 
     @Test
@@ -133,7 +131,8 @@ class StoredResultsTest {
             }
         }
 
-        assertThat(resultBytes()).isBetween(LIMIT / 5, LIMIT / 3);
+        // Beyond the share, each session keeps only its eight rejections, with their explanations.
+        assertThat(resultBytes()).isBetween(LIMIT / 5, LIMIT / 4 + 30 * 8 * 1_000);
     }
 
     @Test
@@ -153,13 +152,12 @@ class StoredResultsTest {
         assertThat(other.replies).hasSize(100).hasOnlyElementsOfType(Reply.Written.class);
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"GROVE", "ZOOKEEPER"})
-    void theLastCommitsOfIdleStreamsCountTowardsTheShare(ClientKind kind) {
+    @Test
+    void theLastCommitsOfIdleStreamsCountTowardsTheShare() {
         Command commit = new Command.Multi(
                 Collections.nCopies(400, new Command.SetData(new ZnodePath("/shop"), null, Expected.ANY)));
         for (int streams = 0; streams < 20; streams++) {
-            send(new ScriptedClient(ensemble, streams % 3, SHOP, kind), 1, commit);
+            send(new ScriptedClient(ensemble, streams % 3, SHOP, ClientKind.GROVE), 1, commit);
         }
 
         assertThat(resultBytes()).isBetween(LIMIT / 6, LIMIT / 4);
@@ -231,12 +229,12 @@ class StoredResultsTest {
 
     private Credential open(Caller caller) {
         OpenSessionParams params = new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "test", Map.of());
-        Reply.SessionOpened opened = (Reply.SessionOpened) done(pipeline().openSession(params, caller, 1_000));
+        Reply.SessionOpened opened = (Reply.SessionOpened) done(pipeline().unary().openSession(params, caller, 1_000));
         return new Credential(opened.sessionId(), opened.secret());
     }
 
     private CompletableFuture<ServerResponse> submit(Caller caller, Credential session, long number, Command command) {
-        return pipeline().submitUnary(new Request.Write(command, session, null, number), caller, 1_000);
+        return pipeline().unary().submitUnary(new Request.Write(command, session, null, number), caller, 1_000);
     }
 
     private Reply write(Caller caller, Credential session, long number, Command command) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grove.command.Command;
 import io.grove.command.Expected;
 import io.grove.server.pipeline.MemberCore;
-import io.grove.server.pipeline.SessionStream;
+import io.grove.server.pipeline.stream.SessionStream;
 import io.grove.server.request.Consistency;
 import io.grove.server.request.Credential;
 import io.grove.server.request.OpenSessionParams;
@@ -169,7 +169,7 @@ class StreamEndsTest {
         SimEnsemble fresh = new SimEnsemble(2, 100);
         for (int i = 0; i < 100; i++) {
             for (MemberCore member : fresh.cores) {
-                var _ = member.pipeline()
+                var _ = member.pipeline().unary()
                         .openSession(new OpenSessionParams(TIMEOUT_MS, "test", Map.of()), Caller.ANONYMOUS, 5_000);
             }
             fresh.time.advance(1);
@@ -185,7 +185,7 @@ class StreamEndsTest {
     }
 
     private SessionStream connect(MemberCore member) {
-        return member.pipeline().connect(Caller.ANONYMOUS, ensemble.time, () -> {}, ResponseEncoder.NONE);
+        return member.pipeline().streams().connect(Caller.ANONYMOUS, ensemble.time, () -> {}, ResponseEncoder.NONE);
     }
 
     private Credential opened(SessionStream stream) {

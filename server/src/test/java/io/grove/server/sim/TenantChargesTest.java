@@ -153,6 +153,6 @@ class TenantChargesTest {
         poll.cancel();
 
         assertThat(scene.rejection(response).reason()).isEqualTo(RejectionReason.OVERLOADED);
-        assertThat(member.node().core().pipeline().watchStreamCount()).isZero();
+        assertThat(member.node().core().pipeline().streams().watchStreamCount()).isZero();
     }
 }

@@ -72,7 +72,7 @@ class TenantLimitsTest {
     }
 
     private CompletableFuture<ServerResponse> unary(Caller caller, Request request) {
-        return ensemble.cores.get(0).pipeline().submitUnary(request, caller, 1_000);
+        return ensemble.cores.get(0).pipeline().unary().submitUnary(request, caller, 1_000);
     }
 
     private static int responses(List<ScriptedClient> clients) {
@@ -300,7 +300,7 @@ class TenantLimitsTest {
                         ? List.<AccessEdit>of(
                                 new AccessEdit.AddRole("a.x"), new AccessEdit.Bind("a.x", Identity.ANYONE))
                         : List.<AccessEdit>of(new AccessEdit.RemoveRole("a.x")))
-                .map(edits -> pipeline.changeAccess(new Command.ChangeAccess(edits, OptionalLong.empty()), ANN, 1_000))
+                .map(edits -> pipeline.unary().changeAccess(new Command.ChangeAccess(edits, OptionalLong.empty()), ANN, 1_000))
                 .toList();
         ensemble.time.advance(500);
 
@@ -381,7 +381,7 @@ class TenantLimitsTest {
         Watch watch = new Watch(1, new ZnodePath("/a"), WatchMode.PERSISTENT);
         OptionalLong next = OptionalLong.of(ensemble.oracle.zxid() + 1);
         for (int i = 0; i < 5; i++) {
-            ensemble.cores.get(0).pipeline().watch(watch, next, ANN, task -> {}, () -> {});
+            ensemble.cores.get(0).pipeline().streams().watch(watch, next, ANN, task -> {}, () -> {});
         }
 
         var _ = unary(ANN, set("/a"));
@@ -397,12 +397,12 @@ class TenantLimitsTest {
         RequestPipeline pipeline = ensemble.cores.get(0).pipeline();
         AccessEdit bind = new AccessEdit.Bind("a.owner", BEN.identities().get(0));
         for (int i = 0; i < 20; i++) {
-            var _ = pipeline.changeAccess(change(bind), ANN, 1_000);
+            var _ = pipeline.unary().changeAccess(change(bind), ANN, 1_000);
         }
         ensemble.time.advance(300);
 
         CompletableFuture<ServerResponse> own =
-                pipeline.changeAccess(change(new AccessEdit.AddRole("b.x")), BEN, 1_000);
+                pipeline.unary().changeAccess(change(new AccessEdit.AddRole("b.x")), BEN, 1_000);
 
         ensemble.time.advance(300);
         assertThat(own.join().isRejected()).isFalse();
@@ -426,9 +426,10 @@ class TenantLimitsTest {
         again.writeNumber = 9;
         again.send(set("/a")).send(watch(21, "/a", seen));
         ensemble.time.advance(3_500);
-        assertThat(((Reply.Rejection) again.replies.get(20)).reason())
-                .as("after OVERLOADED, released libraries would send it again without end")
-                .isEqualTo(RejectionReason.QUOTA_EXCEEDED);
+        assertThat(again.replies.get(20)).isEqualTo(first.replies.get(9));
+        assertThat(((Reply.Rejection) again.replies.get(20)).metadata())
+                .as("without it, libraries would send the write again without end")
+                .containsKey("tenant");
         assertThat(again.replies.get(21)).isInstanceOf(Reply.Rejection.class);
     }
 

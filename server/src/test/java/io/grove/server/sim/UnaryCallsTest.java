@@ -131,7 +131,7 @@ class UnaryCallsTest {
 
         Reply.SessionOpened opened = (Reply.SessionOpened) done(ensemble.cores
                         .get(1)
-                        .pipeline()
+                        .pipeline().unary()
                         .openSession(new OpenSessionParams(99_999, "test", Map.of()), Caller.ANONYMOUS, WAIT_MS))
                 .reply();
         assertThat(opened.timeoutMs()).isEqualTo(SimEnsemble.SESSION_TIMEOUT_MS);
@@ -141,15 +141,15 @@ class UnaryCallsTest {
                 .isEqualTo(RejectionReason.WRONG_SECRET);
         assertThat(done(submit(0, create("/e", CreateMode.EPHEMERAL, right))).reply())
                 .isInstanceOf(Reply.Written.class);
-        assertThat(done(ensemble.cores.get(2).pipeline().keepAlive(right, WAIT_MS))
+        assertThat(done(ensemble.cores.get(2).pipeline().unary().keepAlive(right, WAIT_MS))
                         .reply())
                 .isInstanceOf(Reply.KeptAlive.class);
 
-        assertThat(done(ensemble.cores.get(0).pipeline().closeSession(right, Caller.ANONYMOUS, WAIT_MS))
+        assertThat(done(ensemble.cores.get(0).pipeline().unary().closeSession(right, Caller.ANONYMOUS, WAIT_MS))
                         .reply())
                 .isInstanceOf(Reply.SessionClosed.class);
         assertThat(ensemble.oracle.state().tree().find(new ZnodePath("/e"))).isNull();
-        assertThat(reason(done(ensemble.cores.get(1).pipeline().keepAlive(right, WAIT_MS))))
+        assertThat(reason(done(ensemble.cores.get(1).pipeline().unary().keepAlive(right, WAIT_MS))))
                 .isEqualTo(RejectionReason.SESSION_EXPIRED);
     }
 
@@ -157,12 +157,12 @@ class UnaryCallsTest {
     void aSessionThatIsKeptAliveByCallsLivesAndThenExpires() {
         Reply.SessionOpened opened = (Reply.SessionOpened) done(ensemble.cores
                         .get(0)
-                        .pipeline()
+                        .pipeline().unary()
                         .openSession(new OpenSessionParams(10, "test", Map.of()), Caller.ANONYMOUS, WAIT_MS))
                 .reply();
         Credential credential = new Credential(opened.sessionId(), opened.secret());
         for (int i = 0; i < 10; i++) {
-            done(ensemble.cores.get(i % 3).pipeline().keepAlive(credential, WAIT_MS));
+            done(ensemble.cores.get(i % 3).pipeline().unary().keepAlive(credential, WAIT_MS));
         }
         assertThat(ensemble.oracle.state().sessions().find(opened.sessionId())).isNotNull();
 
@@ -171,7 +171,7 @@ class UnaryCallsTest {
     }
 
     private CompletableFuture<ServerResponse> submit(int member, Request request) {
-        return ensemble.cores.get(member).pipeline().submitUnary(request, Caller.ANONYMOUS, WAIT_MS);
+        return ensemble.cores.get(member).pipeline().unary().submitUnary(request, Caller.ANONYMOUS, WAIT_MS);
     }
 
     private ServerResponse done(CompletableFuture<ServerResponse> future) {

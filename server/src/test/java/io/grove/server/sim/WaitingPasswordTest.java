@@ -7,8 +7,8 @@ import io.grove.command.Command;
 import io.grove.command.Expected;
 import io.grove.server.config.Settings;
 import io.grove.server.config.TestConfig;
-import io.grove.server.pipeline.PasswordRejections;
-import io.grove.server.pipeline.SessionStream;
+import io.grove.server.pipeline.checks.PasswordRejections;
+import io.grove.server.pipeline.stream.SessionStream;
 import io.grove.server.request.OpenSessionParams;
 import io.grove.server.request.Reply;
 import io.grove.server.request.Request;
@@ -38,7 +38,7 @@ class WaitingPasswordTest {
     @Test
     void requestsBehindTheRightPasswordRunInOrderAfterTheDelay() {
         SessionStream stream =
-                opened(member.core().pipeline().connect(CLIENT, member.time(), () -> {}, ResponseEncoder.NONE));
+                opened(member.core().pipeline().streams().connect(CLIENT, member.time(), () -> {}, ResponseEncoder.NONE));
 
         stream.submit(1, 0, password("super:admin"));
         stream.submit(2, 0, new Request.WhoAmI());
@@ -56,7 +56,7 @@ class WaitingPasswordTest {
     @Test
     void largeAndOversizedRequestsBehindAPasswordGetTheirResponses() {
         SessionStream stream =
-                opened(member.core().pipeline().connect(CLIENT, member.time(), () -> {}, ResponseEncoder.NONE));
+                opened(member.core().pipeline().streams().connect(CLIENT, member.time(), () -> {}, ResponseEncoder.NONE));
 
         stream.submit(1, 0, password("super:admin"));
         stream.submit(
@@ -71,7 +71,7 @@ class WaitingPasswordTest {
     @Test
     void aWrongPasswordEndsTheStreamAtTheSameTimeAndNothingBehindItIsDone() {
         SessionStream stream =
-                opened(member.core().pipeline().connect(CLIENT, member.time(), () -> {}, ResponseEncoder.NONE));
+                opened(member.core().pipeline().streams().connect(CLIENT, member.time(), () -> {}, ResponseEncoder.NONE));
 
         stream.submit(1, 0, password("super:guess"));
         stream.submit(2, 1, new Request.Write(States.create("/a", null), null));
@@ -85,7 +85,7 @@ class WaitingPasswordTest {
     @Test
     void zooKeeperClientIsThrottledDuringTheDelay() {
         SessionStream stream = opened(
-                member.core().pipeline().connectUnnumbered(CLIENT, member.time(), () -> {}, ResponseEncoder.NONE));
+                member.core().pipeline().streams().connectUnnumbered(CLIENT, member.time(), () -> {}, ResponseEncoder.NONE));
 
         assertThat(stream.submit(1, 0, password("super:admin"))).isNull();
         assertThat(stream.submit(2, 0, new Request.WhoAmI())).isNotNull();
@@ -97,7 +97,7 @@ class WaitingPasswordTest {
     @Test
     void heartbeatsDuringTheDelayGetResponsesWithoutAZxid() {
         SessionStream stream =
-                opened(member.core().pipeline().connect(CLIENT, member.time(), () -> {}, ResponseEncoder.NONE));
+                opened(member.core().pipeline().streams().connect(CLIENT, member.time(), () -> {}, ResponseEncoder.NONE));
         slowDown(65);
         stream.submit(1, 0, password("super:admin"));
 
@@ -117,7 +117,7 @@ class WaitingPasswordTest {
     @Test
     void theSessionOfAThrottledClientOutlivesTheWait() {
         SessionStream stream = opened(
-                member.core().pipeline().connectUnnumbered(CLIENT, member.time(), () -> {}, ResponseEncoder.NONE));
+                member.core().pipeline().streams().connectUnnumbered(CLIENT, member.time(), () -> {}, ResponseEncoder.NONE));
         slowDown(65);
         stream.submit(1, 0, password("super:admin"));
 

@@ -107,7 +107,7 @@ class WaitingReadsTest {
     }
 
     private CompletableFuture<ServerResponse> unary(int client, Request request) {
-        return ensemble.cores.get(0).pipeline().submitUnary(request, caller(client), 10_000);
+        return ensemble.cores.get(0).pipeline().unary().submitUnary(request, caller(client), 10_000);
     }
 
     private static Caller caller(int client) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.server.config.Settings;
 import io.grove.server.config.TestConfig;
-import io.grove.server.pipeline.SessionStream;
+import io.grove.server.pipeline.stream.SessionStream;
 import io.grove.server.request.OpenSessionParams;
 import io.grove.server.request.Reply;
 import io.grove.server.request.Request;
@@ -76,7 +76,7 @@ class WatchLimitsTest {
 
     private static SessionStream opened(SimMember member) {
         SessionStream stream =
-                member.core().pipeline().connect(Caller.ANONYMOUS, member.time(), () -> {}, ResponseEncoder.NONE);
+                member.core().pipeline().streams().connect(Caller.ANONYMOUS, member.time(), () -> {}, ResponseEncoder.NONE);
         stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "test", Map.of()));
         member.time().advance(50);
         assertThat(stream.outbox().poll()).isInstanceOf(OutboundFrame.Opened.class);

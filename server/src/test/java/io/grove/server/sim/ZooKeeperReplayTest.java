@@ -7,7 +7,7 @@ import io.grove.command.Expected;
 import io.grove.server.config.Settings;
 import io.grove.server.config.TestConfig;
 import io.grove.server.config.ZooKeeperSettings;
-import io.grove.server.pipeline.SessionStream;
+import io.grove.server.pipeline.stream.SessionStream;
 import io.grove.server.request.OpenSessionParams;
 import io.grove.server.request.Request;
 import io.grove.server.session.OutboundFrame;
@@ -315,7 +315,7 @@ class ZooKeeperReplayTest {
 
     private SessionStream open() {
         SessionStream stream = member.core()
-                .pipeline()
+                .pipeline().streams()
                 .connectUnnumbered(Caller.ANONYMOUS, member.time(), () -> {}, ResponseEncoder.NONE);
         stream.open(new OpenSessionParams(30_000, "test", Map.of()));
         member.time().advance(50);

@@ -66,6 +66,7 @@ class ArchitectureTest {
         "io.grove.access..",
         "io.grove.session..",
         "io.grove.command..",
+        "io.grove.level2..",
         "io.grove.machine.."
     };
 

@@ -27,6 +27,7 @@ final class PureJdk {
             "java.nio.charset",
             "java.util",
             "java.util.function",
+            "java.util.regex",
             "java.util.stream");
 
     /** Clocks, randomness, threads, the process, and collections that iterate in hash order. */

@@ -18,9 +18,9 @@ import io.grove.server.endpoint.grpc.mapping.AccessMapping;
 import io.grove.server.endpoint.grpc.mapping.Headers;
 import io.grove.server.endpoint.grpc.mapping.TenantMapping;
 import io.grove.server.pipeline.AclResets;
-import io.grove.server.pipeline.Credentials;
 import io.grove.server.pipeline.MemberCore;
 import io.grove.server.pipeline.RequestPipeline;
+import io.grove.server.pipeline.checks.Credentials;
 import io.grove.server.request.Operation;
 import io.grove.server.request.Reply;
 import io.grove.server.security.TokenVerifier;
@@ -53,7 +53,7 @@ final class AccessGrpcService extends AccessServiceGrpc.AccessServiceImplBase {
         calls.run(
                 Operation.GET_ACCESS,
                 observer,
-                timeoutMs -> pipeline.submitUnary(AccessMapping.read(request), Callers.current(), timeoutMs),
+                timeoutMs -> pipeline.unary().submitUnary(AccessMapping.read(request), Callers.current(), timeoutMs),
                 response -> AccessMapping.policy((Reply.Policy) response.reply())
                         .setTokenIssuers(TokenIssuers.newBuilder().addAllNames(tokens.issuerNames()))
                         .setHeader(headers.ofRead(request.getRead(), response))
@@ -65,7 +65,7 @@ final class AccessGrpcService extends AccessServiceGrpc.AccessServiceImplBase {
         calls.run(
                 Operation.CHANGE_ACCESS,
                 observer,
-                timeoutMs -> pipeline.changeAccess(
+                timeoutMs -> pipeline.unary().changeAccess(
                         AccessMapping.change(request, ticker.wallMillis()), Callers.current(), timeoutMs),
                 response -> ChangeAccessResponse.newBuilder()
                         .setHeader(headers.of(response))
@@ -89,7 +89,7 @@ final class AccessGrpcService extends AccessServiceGrpc.AccessServiceImplBase {
         calls.run(
                 Operation.CHECK_ACCESS,
                 observer,
-                timeoutMs -> pipeline.submitUnary(AccessMapping.read(request), Callers.current(), timeoutMs),
+                timeoutMs -> pipeline.unary().submitUnary(AccessMapping.read(request), Callers.current(), timeoutMs),
                 response -> AccessMapping.decision(decided(request, (Reply.Decided) response.reply()))
                         .setHeader(headers.ofRead(request.getRead(), response))
                         .build());
@@ -100,7 +100,7 @@ final class AccessGrpcService extends AccessServiceGrpc.AccessServiceImplBase {
         calls.run(
                 Operation.LIST_TENANTS,
                 observer,
-                timeoutMs -> pipeline.submitUnary(AccessMapping.read(request), Callers.current(), timeoutMs),
+                timeoutMs -> pipeline.unary().submitUnary(AccessMapping.read(request), Callers.current(), timeoutMs),
                 response -> TenantMapping.usage(
                                 ((Reply.Policy) response.reply()).table(), core.state(), core::tenantUse)
                         .setHeader(headers.ofRead(request.getRead(), response))

@@ -27,13 +27,13 @@ record CallRequests(MemberCore core, Load load, Ticker ticker) {
     /** Records a request, and submits it to the pipeline. */
     CompletableFuture<ServerResponse> submit(Operation operation, Request request, long timeoutMs) {
         record(operation, request);
-        return core.pipeline()
+        return core.pipeline().unary()
                 .submitUnary(request, Callers.current(), Callers.connection(), Departures.current(), timeoutMs);
     }
 
     /** Records a request that the call submits itself. */
     void record(Operation operation, Request request) {
-        SessionId session = core.pipeline().verifiedSession(request.owner());
+        SessionId session = core.pipeline().unary().verifiedSession(request.owner());
         boolean isWrite = request instanceof Request.Write write
                 && !core.state().sessions().hasApplied(session, write.number());
         record(operation, session, isWrite, request.target(), RequestWeight.of(request));
@@ -41,7 +41,7 @@ record CallRequests(MemberCore core, Load load, Ticker ticker) {
 
     /** Records a call that is not a single pipeline request. */
     void record(Operation operation, Credential named, boolean isWrite, String path) {
-        record(operation, core.pipeline().verifiedSession(named), isWrite, path, path.length());
+        record(operation, core.pipeline().unary().verifiedSession(named), isWrite, path, path.length());
     }
 
     private void record(Operation operation, SessionId session, boolean isWrite, String path, long bytes) {

@@ -1,6 +1,6 @@
 package io.grove.server.endpoint.grpc;
 
-import io.grove.server.pipeline.Proof;
+import io.grove.server.pipeline.checks.Proof;
 import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply.Rejection;
 import io.grove.server.request.Request;

@@ -109,7 +109,7 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
 
     @Override
     public void finishUpgrade(FinishUpgradeRequest request, StreamObserver<FinishUpgradeResponse> observer) {
-        Map<MemberId, Integer> known = services.digests().knownFeatureLevels();
+        Map<MemberId, Integer> known = services.digests().reports().knownFeatureLevels();
         int all = known.values().stream().mapToInt(level -> level).min().orElse(0);
         // If a member has not responded, requests the lowest feature level. That raises nothing, but still rejects
         // callers without permission.
@@ -117,7 +117,7 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
         calls.run(
                 Operation.FINISH_UPGRADE,
                 observer,
-                timeoutMs -> services.core().pipeline().raiseFeatureLevel(requested, Callers.current(), timeoutMs),
+                timeoutMs -> services.core().pipeline().unary().raiseFeatureLevel(requested, Callers.current(), timeoutMs),
                 reply -> {
                     FinishUpgradeResponse.Builder response = FinishUpgradeResponse.newBuilder()
                             .setHeader(headers.of(reply))
@@ -360,7 +360,7 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                 () -> {
                     ChangeOrder asked = order.get();
                     Caller caller = Callers.current();
-                    return calls.step(timeoutMs -> services.core().pipeline().awaitNewestPolicy(caller, timeoutMs))
+                    return calls.step(timeoutMs -> services.core().pipeline().unary().awaitNewestPolicy(caller, timeoutMs))
                             .thenCompose(synced -> {
                                 require(caller, Duty.MEMBERS, operation, "changing members");
                                 return past.allow(services.core().state(), caller, "changing members");

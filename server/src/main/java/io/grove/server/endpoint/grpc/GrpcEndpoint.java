@@ -15,7 +15,7 @@ import io.grove.server.endpoint.grpc.json.JsonCalls;
 import io.grove.server.endpoint.grpc.mapping.Headers;
 import io.grove.server.history.replay.HistorySensitivity;
 import io.grove.server.http.PageGuard;
-import io.grove.server.pipeline.Proof;
+import io.grove.server.pipeline.checks.Proof;
 import io.grove.server.request.Request;
 import io.grove.server.security.Authenticator;
 import io.grove.server.time.ScheduledTask;

@@ -5,7 +5,6 @@ import io.grove.api.v1.KeepAliveResponse;
 import io.grove.server.config.Settings;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.Overloads;
-import io.grove.server.endpoint.StreamTimes;
 import io.grove.server.endpoint.grpc.mapping.ErrorMapping;
 import io.grove.server.endpoint.grpc.mapping.FieldMapping;
 import io.grove.server.endpoint.grpc.mapping.Headers;
@@ -72,7 +71,7 @@ final class KeepAliveStream implements StreamObserver<KeepAliveRequest> {
     private CompletableFuture<ServerResponse> submit(KeepAliveRequest request) {
         try {
             Credential credential = FieldMapping.credential(request.hasSession(), request.getSession());
-            return services.core().pipeline().keepAlive(credential, requestTimeoutMs);
+            return services.core().pipeline().unary().keepAlive(credential, requestTimeoutMs);
         } catch (RejectedException e) {
             return CompletableFuture.completedFuture(ServerResponse.at(0, e.rejection()));
         }
@@ -119,7 +118,7 @@ final class KeepAliveStream implements StreamObserver<KeepAliveRequest> {
         services.meters()
                 .requestCompleted(
                         Operation.KEEP_ALIVE,
-                        StreamTimes.result(rejection),
+                        rejection.reason().label(),
                         services.ticker().nanos() - start);
         if (!isEnded) {
             isEnded = true;

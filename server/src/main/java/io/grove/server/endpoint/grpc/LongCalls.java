@@ -5,7 +5,6 @@ import io.grove.access.Duty;
 import io.grove.server.config.Settings;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.Overloads;
-import io.grove.server.endpoint.StreamTimes;
 import io.grove.server.endpoint.grpc.mapping.ErrorMapping;
 import io.grove.server.endpoint.grpc.mapping.RejectedException;
 import io.grove.server.metrics.ServerMeters;
@@ -123,10 +122,10 @@ final class LongCalls {
         Request.Read check = new Request.Read(
                 new Query.CheckDuty(duty, null),
                 new ReadOptions(isStale ? Consistency.STALE : Consistency.LINEARIZABLE, 0));
-        return pipeline.submitUnary(check, caller, timeoutMs)
+        return pipeline.unary().submitUnary(check, caller, timeoutMs)
                 .thenCompose(checked -> isStale || checked.isRejected()
                         ? CompletableFuture.completedFuture(checked)
-                        : pipeline.markTime(timeoutMs).thenApply(marked -> checked));
+                        : pipeline.unary().markTime(timeoutMs).thenApply(marked -> checked));
     }
 
     private final class Call<T> {
@@ -192,7 +191,7 @@ final class LongCalls {
                 observer.onError(ErrorMapping.toException(rejection));
             }
             Overloads.count(services.meters(), rejection);
-            ended(StreamTimes.result(rejection));
+            ended(rejection.reason().label());
         }
 
         private void ended(String result) {

@@ -3,7 +3,7 @@ package io.grove.server.endpoint.grpc;
 import io.grove.api.v1.ZoneAdvice;
 import io.grove.replication.Member;
 import io.grove.replication.Membership;
-import io.grove.server.pipeline.SessionStream;
+import io.grove.server.pipeline.stream.SessionStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;

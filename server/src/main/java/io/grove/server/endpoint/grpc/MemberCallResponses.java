@@ -1,7 +1,6 @@
 package io.grove.server.endpoint.grpc;
 
 import io.grove.server.endpoint.Overloads;
-import io.grove.server.endpoint.StreamTimes;
 import io.grove.server.endpoint.grpc.mapping.ErrorMapping;
 import io.grove.server.endpoint.grpc.mapping.RejectedException;
 import io.grove.server.members.ChangeRejectedException;
@@ -74,6 +73,6 @@ final class MemberCallResponses {
     private <T> void reject(Operation operation, StreamObserver<T> observer, Rejection rejection, long start) {
         observer.onError(ErrorMapping.toException(rejection));
         Overloads.count(meters, rejection);
-        meters.requestCompleted(operation, StreamTimes.result(rejection), ticker.nanos() - start);
+        meters.requestCompleted(operation, rejection.reason().label(), ticker.nanos() - start);
     }
 }

@@ -46,8 +46,8 @@ final class MoveGrpcService extends MoveServiceGrpc.MoveServiceImplBase {
                 Operation.MOVE,
                 observer,
                 timeoutMs -> request.hasStep()
-                        ? pipeline.move(step(request), Callers.current(), timeoutMs)
-                        : pipeline.submitUnary(new Request.Sync(), Callers.current(), timeoutMs),
+                        ? pipeline.unary().move(step(request), Callers.current(), timeoutMs)
+                        : pipeline.unary().submitUnary(new Request.Sync(), Callers.current(), timeoutMs),
                 response -> progress());
     }
 
@@ -57,7 +57,7 @@ final class MoveGrpcService extends MoveServiceGrpc.MoveServiceImplBase {
         calls.run(
                 Operation.MOVE_TENANT,
                 observer,
-                timeoutMs -> pipeline.move(step(request), Callers.current(), timeoutMs),
+                timeoutMs -> pipeline.unary().move(step(request), Callers.current(), timeoutMs),
                 response -> progress(step(request).tenant()));
     }
 

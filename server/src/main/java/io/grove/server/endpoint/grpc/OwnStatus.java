@@ -60,7 +60,7 @@ final class OwnStatus {
                 .setCommit(SourceCommit.NAME)
                 .setMoving(state.move().isRunning())
                 .setFeatureLevel(state.featureLevel())
-                .setKnownFeatureLevel(services.digests().ownFeatureLevel())
+                .setKnownFeatureLevel(services.digests().reports().ownFeatureLevel())
                 .setNotReady(services.notReadyReason().get())
                 .setHealth(HealthMapping.health(
                         services.config(),

@@ -4,7 +4,6 @@ import io.grove.api.v1.ResponseHeader;
 import io.grove.api.v1.ScanRequest;
 import io.grove.api.v1.ScanResponse;
 import io.grove.server.endpoint.Overloads;
-import io.grove.server.endpoint.StreamTimes;
 import io.grove.server.endpoint.grpc.json.Departures;
 import io.grove.server.endpoint.grpc.mapping.ErrorMapping;
 import io.grove.server.endpoint.grpc.mapping.ReadMapping;
@@ -83,7 +82,7 @@ final class ScanCalls {
             return new Pages() {
                 @Override
                 public CompletableFuture<ServerResponse> read(Request.Read page, Caller caller, Departure departure) {
-                    return pipeline.submitUnary(page, caller, Owner.ANY_CONNECTION, departure, timeoutMs);
+                    return pipeline.unary().submitUnary(page, caller, Owner.ANY_CONNECTION, departure, timeoutMs);
                 }
 
                 @Override
@@ -93,7 +92,7 @@ final class ScanCalls {
 
                 @Override
                 public String tenantOf(Request.Read page, Caller caller) {
-                    return pipeline.tenantOf(page, caller);
+                    return pipeline.unary().tenantOf(page, caller);
                 }
             };
         }
@@ -132,7 +131,7 @@ final class ScanCalls {
             begin(scan);
         } catch (RejectedException e) {
             call.onError(ErrorMapping.toException(e.rejection()));
-            meters.requestCompleted(Operation.SCAN, StreamTimes.result(e.rejection()), 0);
+            meters.requestCompleted(Operation.SCAN, e.rejection().reason().label(), 0);
         }
     }
 
@@ -245,7 +244,7 @@ final class ScanCalls {
             if (!isEnded.get()) {
                 call.onError(ErrorMapping.toException(rejection));
                 Overloads.count(meters, rejection);
-                ended(StreamTimes.result(rejection));
+                ended(rejection.reason().label());
             }
         }
 

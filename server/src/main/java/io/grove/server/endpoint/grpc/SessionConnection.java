@@ -8,14 +8,15 @@ import io.grove.api.v1.Request;
 import io.grove.api.v1.Requests;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.SerialDrain;
+import io.grove.server.endpoint.StreamAudit;
 import io.grove.server.endpoint.StreamTimes;
 import io.grove.server.endpoint.grpc.mapping.FieldMapping;
 import io.grove.server.endpoint.grpc.mapping.Headers;
 import io.grove.server.endpoint.grpc.mapping.RejectedException;
 import io.grove.server.endpoint.grpc.mapping.RequestMapping;
 import io.grove.server.pipeline.MemberCore;
-import io.grove.server.pipeline.Proof;
-import io.grove.server.pipeline.SessionStream;
+import io.grove.server.pipeline.checks.Proof;
+import io.grove.server.pipeline.stream.SessionStream;
 import io.grove.server.request.CheckedRequest;
 import io.grove.server.request.OpenSessionParams;
 import io.grove.server.request.Operation;
@@ -49,13 +50,13 @@ final class SessionConnection implements StreamObserver<ConnectRequest> {
             ServerCallStreamObserver<ConnectResponse> call) {
         core = services.core();
         spans = services.spans();
-        times = new StreamTimes(services.meters(), services.ticker(), services.audit(), Callers.current());
+        times = new StreamTimes(services.meters(), services.ticker(), new StreamAudit(services.audit(), Callers.current()));
         members = new MemberAddresses(services.members()::membership, new Zones(services));
         SessionDrain drain = new SessionDrain(services.config(), headers, members, call, times);
         SerialDrain serial = new SerialDrain(executor, drain::drain);
         // serial::request only hands a task to the executor, so the pipeline may call it under the state lock.
         stream = services.core()
-                .pipeline()
+                .pipeline().streams()
                 .connect(Callers.current(), Runnable::run, serial::request, SessionDrain::encode);
         drain.connectTo(stream, serial::request);
         serial.follow(services.core()::state, stream.outbox());
@@ -148,7 +149,7 @@ final class SessionConnection implements StreamObserver<ConnectRequest> {
             RequestSpan span = spans == null
                     ? null
                     : spans.begin(operation.label(), request.getTraceparent(), request.getTracestate());
-            boolean isApplied = core.state().sessions().hasApplied(times.session(), request.getWriteNumber());
+            boolean isApplied = core.state().sessions().hasApplied(times.audit().session(), request.getWriteNumber());
             times.started(request.getXid(), operation, decoded, isApplied, span);
         }
         stream.submit(request.getXid(), request.getWriteNumber(), decoded);

@@ -16,8 +16,8 @@ import io.grove.server.endpoint.grpc.mapping.FieldMapping;
 import io.grove.server.endpoint.grpc.mapping.Headers;
 import io.grove.server.endpoint.grpc.mapping.ReplyMapping;
 import io.grove.server.endpoint.grpc.mapping.WatchMapping;
-import io.grove.server.pipeline.RequestPipeline;
-import io.grove.server.pipeline.SessionStream;
+import io.grove.server.pipeline.checks.RequestRules;
+import io.grove.server.pipeline.stream.SessionStream;
 import io.grove.server.request.Operation;
 import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply.Rejection;
@@ -230,7 +230,7 @@ final class SessionDrain {
                 .setHeader(headers.at(opened.zxid()))
                 .setWritesInFlightMax(config.get(Settings.WRITES_IN_FLIGHT_MAX))
                 .setDataBytesMax(config.get(Settings.DATA_BYTES_MAX))
-                .setCommitOperationsMax(RequestPipeline.COMMIT_OPERATIONS_MAX)
+                .setCommitOperationsMax(RequestRules.COMMIT_OPERATIONS_MAX)
                 .setRequestBytesMax(config.get(Settings.REQUEST_BYTES_MAX))
                 .setWatchesMax(config.get(Settings.WATCHES_MAX))
                 .setEphemeralsMax(opened.ephemeralsMax())

@@ -2,12 +2,11 @@ package io.grove.server.endpoint.grpc;
 
 import io.grove.api.v1.WatchResponse;
 import io.grove.server.endpoint.Overloads;
-import io.grove.server.endpoint.StreamTimes;
 import io.grove.server.endpoint.grpc.mapping.ErrorMapping;
 import io.grove.server.endpoint.grpc.mapping.Headers;
 import io.grove.server.endpoint.grpc.mapping.WatchMapping;
 import io.grove.server.metrics.ServerMeters;
-import io.grove.server.pipeline.WatchStream;
+import io.grove.server.pipeline.stream.WatchStream;
 import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply.Rejection;
 import io.grove.server.session.OutboundFrame;
@@ -135,7 +134,7 @@ final class WatchDrain {
             hasSentFrame = true;
             onFirstFrame.accept(
                     frame instanceof OutboundFrame.Ended ended
-                            ? StreamTimes.result(ended.rejection())
+                            ? ended.rejection().reason().label()
                             : ServerMeters.OK);
         }
         switch (frame) {

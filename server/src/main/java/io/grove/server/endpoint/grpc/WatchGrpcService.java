@@ -9,13 +9,12 @@ import io.grove.server.config.Settings;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.Overloads;
 import io.grove.server.endpoint.SerialDrain;
-import io.grove.server.endpoint.StreamTimes;
 import io.grove.server.endpoint.grpc.mapping.ErrorMapping;
 import io.grove.server.endpoint.grpc.mapping.Headers;
 import io.grove.server.endpoint.grpc.mapping.RejectedException;
 import io.grove.server.endpoint.grpc.mapping.WatchMapping;
 import io.grove.server.longpoll.PollCall;
-import io.grove.server.pipeline.WatchStream;
+import io.grove.server.pipeline.stream.WatchStream;
 import io.grove.server.request.Operation;
 import io.grove.server.request.Reply;
 import io.grove.server.request.Request;
@@ -83,7 +82,7 @@ final class WatchGrpcService extends WatchServiceGrpc.WatchServiceImplBase {
             ClientLimits.admit(fromZxid.isPresent());
         } catch (RejectedException e) {
             Overloads.count(services.meters(), e.rejection());
-            measure.accept(StreamTimes.result(e.rejection()));
+            measure.accept(e.rejection().reason().label());
             observer.onError(ErrorMapping.toException(e.rejection()));
             return;
         }
@@ -97,7 +96,7 @@ final class WatchGrpcService extends WatchServiceGrpc.WatchServiceImplBase {
         call.setOnCloseHandler(drain::stop);
 
         WatchStream stream =
-                services.core().pipeline().watch(watch, fromZxid, Callers.current(), Runnable::run, serial::request);
+                services.core().pipeline().streams().watch(watch, fromZxid, Callers.current(), Runnable::run, serial::request);
         serial.follow(services.core()::state, stream.outbox());
         stream.expireWith(Callers.proof(), services.core().credentials());
         drain.start(stream, mark -> services.scheduler().repeat(mark, markEveryMs));

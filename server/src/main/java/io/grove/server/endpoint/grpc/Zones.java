@@ -39,11 +39,11 @@ final class Zones {
     String of(MemberId member) {
         return member.equals(services.config().ensemble().self())
                 ? services.config().get(Settings.ZONE)
-                : services.digests().census().zoneOf(member);
+                : services.digests().reports().census().zoneOf(member);
     }
 
     ZoneAdvice advice(String zone) {
-        Census others = services.digests().census();
+        Census others = services.digests().reports().census();
         ZoneAdvice.Builder advice =
                 ZoneAdvice.newBuilder().setInside(zone.equals(services.config().get(Settings.ZONE)));
         services.members()

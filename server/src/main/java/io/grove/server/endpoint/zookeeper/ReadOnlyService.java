@@ -2,10 +2,9 @@ package io.grove.server.endpoint.zookeeper;
 
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.RejectionLog;
-import io.grove.server.endpoint.StreamTimes;
 import io.grove.server.metrics.Load;
 import io.grove.server.metrics.ServerMeters;
-import io.grove.server.pipeline.Proof;
+import io.grove.server.pipeline.checks.Proof;
 import io.grove.server.request.Consistency;
 import io.grove.server.request.Credential;
 import io.grove.server.request.Operation;
@@ -262,7 +261,7 @@ final class ReadOnlyService {
         CompletableFuture<ServerResponse> later = OverloadRetries.submit(
                 services.scheduler(),
                 timeoutMs,
-                () -> services.core().pipeline().submitUnary(request, asking, timeoutMs));
+                () -> services.core().pipeline().unary().submitUnary(request, asking, timeoutMs));
         isWaiting = true;
         if (later.isDone()) {
             completed(inProgress, request, later.join().reply());
@@ -296,7 +295,7 @@ final class ReadOnlyService {
     private void log(Operation operation, String path, Rejection rejection) {
         RejectionLog.log(caller, session, operation, path, rejection);
         services.audit().rejected(caller, session, operation, rejection);
-        measure(operation, StreamTimes.result(rejection));
+        measure(operation, rejection.reason().label());
     }
 
     /** Requests are handled one at a time, so the last frame is the one that has received its response. */

@@ -60,7 +60,7 @@ final class Reconfiguration {
         long timeoutMs = services.config().get(Settings.REQUEST_TIMEOUT);
         RequestPipeline pipeline = services.core().pipeline();
         return OverloadRetries.submit(
-                        services.scheduler(), timeoutMs, () -> pipeline.awaitNewestPolicy(caller, timeoutMs))
+                        services.scheduler(), timeoutMs, () -> pipeline.unary().awaitNewestPolicy(caller, timeoutMs))
                 .thenComposeAsync(
                         synced -> synced.isRejected()
                                 ? CompletableFuture.completedFuture(synced.reply())

@@ -5,7 +5,7 @@ import io.grove.server.config.Settings;
 import io.grove.server.config.ZooKeeperSettings;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.StreamTimes;
-import io.grove.server.pipeline.SessionStream;
+import io.grove.server.pipeline.stream.SessionStream;
 import io.grove.server.request.CheckedRequest;
 import io.grove.server.request.Consistency;
 import io.grove.server.request.RejectionReason;
@@ -160,7 +160,7 @@ final class RequestIntake {
             case PING -> stream.heartbeat();
             case AUTH -> authenticate(xid, Records.read(in, new AuthPacket()), bytes);
             case SASL ->
-                sasl.take(xid, in, new PasswordGuard.Origin(times.caller(), times.session(), null), this::identified);
+                sasl.take(xid, in, new PasswordGuard.Origin(times.audit().caller(), times.audit().session(), null), this::identified);
             case RECONFIG -> {
                 ReconfigRequest change = Records.read(in, new ReconfigRequest());
                 submit(

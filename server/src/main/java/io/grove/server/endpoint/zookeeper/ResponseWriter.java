@@ -2,8 +2,8 @@ package io.grove.server.endpoint.zookeeper;
 
 import io.grove.api.internal.text.Escapes;
 import io.grove.server.endpoint.StreamTimes;
-import io.grove.server.pipeline.Credentials;
-import io.grove.server.pipeline.SessionStream;
+import io.grove.server.pipeline.checks.Credentials;
+import io.grove.server.pipeline.stream.SessionStream;
 import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply;
 import io.grove.server.request.Reply.Rejection;

@@ -1,8 +1,8 @@
 package io.grove.server.endpoint.zookeeper;
 
-import io.grove.server.pipeline.Credentials;
-import io.grove.server.pipeline.PasswordRejections;
-import io.grove.server.pipeline.Proof;
+import io.grove.server.pipeline.checks.Credentials;
+import io.grove.server.pipeline.checks.PasswordRejections;
+import io.grove.server.pipeline.checks.Proof;
 import io.grove.server.request.Operation;
 import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply.Rejection;

@@ -6,7 +6,7 @@ import io.grove.command.Command;
 import io.grove.command.Command.CreateParents;
 import io.grove.command.Command.IfExists;
 import io.grove.command.Expected;
-import io.grove.server.pipeline.RequestPipeline;
+import io.grove.server.pipeline.checks.RequestRules;
 import io.grove.server.request.Reply.Rejection;
 import io.grove.tree.CreateMode;
 import io.grove.tree.SessionId;
@@ -114,7 +114,7 @@ final class WriteMapping {
                     throw new RejectedException(Rejection.badArguments("the limit of znodes to delete is 0"));
                 }
                 yield new Command.DeleteTree(
-                        Texts.path(path), Expected.ANY, (int) Math.min(limit, RequestPipeline.DELETE_TREE_MAX));
+                        Texts.path(path), Expected.ANY, (int) Math.min(limit, RequestRules.DELETE_TREE_MAX));
             }
             default -> throw new MalformedException(opCode + " is not an operation of a multi");
         };

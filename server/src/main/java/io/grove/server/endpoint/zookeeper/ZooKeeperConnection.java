@@ -6,8 +6,9 @@ import io.grove.server.config.ZooKeeperSettings;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.EventLoops;
 import io.grove.server.endpoint.SerialDrain;
+import io.grove.server.endpoint.StreamAudit;
 import io.grove.server.endpoint.StreamTimes;
-import io.grove.server.pipeline.SessionStream;
+import io.grove.server.pipeline.stream.SessionStream;
 import io.grove.server.request.Credential;
 import io.grove.server.request.OpenSessionParams;
 import io.grove.server.request.Operation;
@@ -83,9 +84,9 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
         frames = new Frames(
                 services.config().get(ZooKeeperSettings.REQUEST_BYTES_MAX),
                 endpoint.buffers().requestsOf(channel));
-        times = new StreamTimes(services.meters(), services.ticker(), services.audit(), caller);
+        times = new StreamTimes(services.meters(), services.ticker(), new StreamAudit(services.audit(), caller));
         drain = new SerialDrain(EventLoops.fairExecutorOf(channel.eventLoop()), this::drain);
-        stream = services.core().pipeline().connectUnnumbered(caller, Runnable::run, drain::request, this::encode);
+        stream = services.core().pipeline().streams().connectUnnumbered(caller, Runnable::run, drain::request, this::encode);
         drain.follow(services.core()::state, stream.outbox());
         writer = new RecordWriter(channel, traffic, endpoint.buffers().responsesOf(channel));
         SaslExchange sasl = new SaslExchange(endpoint, writer, this::afterDecoding);
@@ -222,7 +223,7 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
                 && responses.isReady()
                 && requests.hasCapacity()
                 && stream.outbox().bytes() < UNSENT_BYTES_MAX
-                && !stream.outbox().hasWaitingRead();
+                && !stream.outbox().backpressure().hasWaitingRead();
     }
 
     private boolean isAwaitingSession() {

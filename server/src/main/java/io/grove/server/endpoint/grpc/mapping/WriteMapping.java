@@ -31,7 +31,7 @@ import io.grove.command.Command;
 import io.grove.command.Command.CreateParents;
 import io.grove.command.Command.IfExists;
 import io.grove.command.Result;
-import io.grove.server.pipeline.RequestPipeline;
+import io.grove.server.pipeline.checks.RequestRules;
 import io.grove.server.request.Credential;
 import io.grove.server.request.Request;
 import io.grove.server.watch.QueueHead;
@@ -234,9 +234,9 @@ final class WriteMapping {
 
     private static Command.DeleteTree treeDeletion(DeleteTreeRequest request) {
         int limit = request.getLimit();
-        if (limit < 0 || limit > RequestPipeline.DELETE_TREE_MAX) {
+        if (limit < 0 || limit > RequestRules.DELETE_TREE_MAX) {
             throw RejectedException.badArguments(
-                    "limit is " + limit + ", but must be 0 to " + RequestPipeline.DELETE_TREE_MAX);
+                    "limit is " + limit + ", but must be 0 to " + RequestRules.DELETE_TREE_MAX);
         }
         return new Command.DeleteTree(
                 FieldMapping.path(request.getPath()),
@@ -245,7 +245,7 @@ final class WriteMapping {
                         request.getExpectedVersion(),
                         request.hasExpectedMzxid(),
                         request.getExpectedMzxid()),
-                limit == 0 ? RequestPipeline.DELETE_TREE_MAX : limit);
+                limit == 0 ? RequestRules.DELETE_TREE_MAX : limit);
     }
 
     private static Command.Add addition(AddRequest request) {
