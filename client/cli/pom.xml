@@ -21,6 +21,10 @@
       <artifactId>grove-client</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.grove</groupId>
+      <artifactId>grove-server</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
@@ -55,8 +59,9 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
+      <groupId>io.grove</groupId>
+      <artifactId>grove-ratis-statemachine</artifactId>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -1,6 +1,5 @@
 package io.grove.cli;
 
-import io.grove.cli.past.Histories;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Facts;
 import io.grove.client.GroveException.Reason;
@@ -101,14 +100,6 @@ public abstract class ConnectedCommand extends BaseCommand {
         return survey.members().stream()
                 .map(member -> member.name() + ": " + member.obstacle())
                 .toList();
-    }
-
-    /** Gives access to history, which requires a build that includes the server. */
-    public final Histories histories() {
-        if (source() instanceof GroveCli cli && cli.folders() != null) {
-            return cli.folders().histories();
-        }
-        throw wrongUsage("this build does not include the server, so it cannot replay history");
     }
 
     /** Converts a path relative to the client root into the absolute path that {@code GroveAdmin} calls need. */

@@ -67,14 +67,11 @@ public final class GroveCli implements ClientSource {
     private static final CommandTable COMMANDS = loadCommands();
 
     private final Consumer<Thread> shutdownHooks;
-    private final @Nullable DataFolders directories;
     private final Map<String, String> environment;
     private @Nullable StopSignal signal;
 
-    private GroveCli(
-            Consumer<Thread> shutdownHooks, @Nullable DataFolders directories, Map<String, String> environment) {
+    private GroveCli(Consumer<Thread> shutdownHooks, Map<String, String> environment) {
         this.shutdownHooks = shutdownHooks;
-        this.directories = directories;
         this.environment = environment;
     }
 
@@ -83,28 +80,23 @@ public final class GroveCli implements ClientSource {
         return commandLine(Runtime.getRuntime()::addShutdownHook, more);
     }
 
-    /** The command line with the client commands and the given ones, able to read members' data directories. */
-    public static CommandLine fullCommandLine(DataFolders directories, Object... more) {
-        return commandLine(new GroveCli(Runtime.getRuntime()::addShutdownHook, directories, System.getenv()), more);
-    }
-
     /**
      * The full command line, reduced for one invocation: if the arguments begin with a command name, the other commands
      * are omitted. Building all commands takes longer than most commands run.
      */
-    public static CommandLine commandLineFor(List<String> arguments, DataFolders directories, Object... more) {
+    public static CommandLine commandLineFor(List<String> arguments, Object... more) {
         if (!arguments.isEmpty()) {
             for (Object command : commands(more)) {
                 Command about = typeOf(command).getAnnotation(Command.class);
                 if (about.name().equals(arguments.getFirst()) && !COMMANDS.needsAllCommands(command)) {
-                    GroveCli root = new GroveCli(Runtime.getRuntime()::addShutdownHook, directories, System.getenv());
+                    GroveCli root = new GroveCli(Runtime.getRuntime()::addShutdownHook, System.getenv());
                     return configured(new CommandLine(
                                     CommandSpec.wrapWithoutInspection(root).name("grove"))
                             .addSubcommand(command));
                 }
             }
         }
-        return fullCommandLine(directories, more);
+        return commandLine(more);
     }
 
     private static CommandTable loadCommands() {
@@ -129,14 +121,14 @@ public final class GroveCli implements ClientSource {
 
     /** A command line with a custom way to register shutdown hooks. */
     static CommandLine commandLine(Consumer<Thread> shutdownHooks, Object... more) {
-        return commandLine(new GroveCli(shutdownHooks, null, System.getenv()), more);
+        return commandLine(new GroveCli(shutdownHooks, System.getenv()), more);
     }
 
     /**
      * A command line with custom environment variables, for the commands that look up the user's files and executables.
      */
     static CommandLine commandLine(Map<String, String> environment) {
-        return commandLine(new GroveCli(Runtime.getRuntime()::addShutdownHook, null, environment));
+        return commandLine(new GroveCli(Runtime.getRuntime()::addShutdownHook, environment));
     }
 
     private static CommandLine commandLine(GroveCli root, Object... more) {
@@ -258,11 +250,6 @@ public final class GroveCli implements ClientSource {
             case INTERNAL -> INTERNAL;
             default -> REFUSED;
         };
-    }
-
-    /** Reads the data directories of members; null when this build cannot. */
-    public @Nullable DataFolders folders() {
-        return directories;
     }
 
     @Override

@@ -1,12 +1,14 @@
 package io.grove.migration;
 
 import io.grove.api.internal.file.PartFile;
-import io.grove.cli.DataFolders.RefusedException;
 import io.grove.cli.ExposureOption;
 import io.grove.cli.GroveCli;
 import io.grove.cli.JsonLine;
 import io.grove.cli.Output;
 import io.grove.cli.OutputFormat;
+import io.grove.cli.RefusedException;
+import io.grove.cli.state.AccessValues;
+import io.grove.cli.state.PolicyChange;
 import io.grove.cli.subtree.Exposure;
 import io.grove.cli.subtree.Grants;
 import io.grove.file.PrivateFiles;

@@ -2,7 +2,7 @@ package io.grove.migration;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.grove.cli.DataFolders.RefusedException;
+import io.grove.cli.RefusedException;
 import io.grove.machine.MachineState;
 import io.grove.ratis.StoppedMember;
 import io.grove.ratis.directory.DirectoryRejectedException;

@@ -19,7 +19,6 @@ import io.grove.tools.demo.WorkerCommand;
 import io.grove.tools.kubernetes.PodCertificateCommand;
 import io.grove.tools.kubernetes.PodInitCommand;
 import io.grove.tools.rehearsal.PrepareCommand;
-import io.grove.tools.snapshot.ServerDirectories;
 import io.grove.tools.snapshot.SnapshotCommand;
 import io.grove.tools.up.UpCommand;
 import java.util.List;
@@ -69,12 +68,12 @@ public final class GroveMain {
 
     /** The command line with all commands. */
     public static CommandLine commandLine() {
-        return GroveCli.fullCommandLine(new ServerDirectories(), ownCommands());
+        return GroveCli.commandLine(ownCommands());
     }
 
     /** The command line with only the commands that these arguments need. */
     public static CommandLine commandLineFor(List<String> arguments) {
-        CommandLine line = GroveCli.commandLineFor(arguments, new ServerDirectories(), ownCommands());
+        CommandLine line = GroveCli.commandLineFor(arguments, ownCommands());
         // Read the version only on demand, because finding it opens most of the jars.
         line.getCommandSpec().versionProvider(() ->
                 new String[] {"grove " + ServerVersion.read() + " (commit " + SourceCommit.NAME + ")"});

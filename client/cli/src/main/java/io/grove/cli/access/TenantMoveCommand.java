@@ -7,11 +7,11 @@ import io.grove.cli.ExposureOption;
 import io.grove.cli.GroveCli;
 import io.grove.cli.JsonLine;
 import io.grove.cli.Output;
-import io.grove.cli.TenantMoves;
 import io.grove.cli.TextTable;
 import io.grove.cli.history.BackupDestination;
 import io.grove.cli.history.DirectoryBackup;
 import io.grove.cli.policy.Texts;
+import io.grove.cli.tenant.TenantMover;
 import io.grove.client.ClientConfig;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,15 +26,15 @@ abstract class TenantMoveCommand extends ConnectedCommand {
     @Parameters(index = "0", paramLabel = "NAME", description = "The tenant.", converter = Texts.Name.class)
     String name = "";
 
-    abstract int run(TenantMoves moves) throws InterruptedException;
+    abstract int run(TenantMover moves) throws InterruptedException;
 
     @Override
     public Integer call() throws InterruptedException {
-        if (!(source() instanceof GroveCli cli) || cli.folders() == null) {
-            throw wrongUsage("this command requires the full distribution, and does not run in 'grove shell'");
+        if (!(source() instanceof GroveCli)) {
+            throw wrongUsage("this command does not run in 'grove shell'");
         }
         try {
-            return run(cli.folders().tenantMoves(name, output()::remark));
+            return run(new TenantMover(name, output()::remark));
         } catch (IllegalArgumentException e) {
             throw wrongUsage(String.valueOf(e.getMessage()));
         }
@@ -50,7 +50,7 @@ abstract class TenantMoveCommand extends ConnectedCommand {
         return 0;
     }
 
-    final int print(TenantMoves.Arrival arrival, String location) {
+    final int print(TenantMover.Arrival arrival, String location) {
         arrival.omissions().forEach(output()::incomplete);
         return print(
                 new JsonLine().put("znodes", arrival.znodes()).put("finished_before", arrival.znodes() == 0),
@@ -81,11 +81,11 @@ abstract class TenantMoveCommand extends ConnectedCommand {
         private final ExposureOption exposureOption = new ExposureOption();
 
         @Override
-        int run(TenantMoves moves) throws InterruptedException {
+        int run(TenantMover moves) throws InterruptedException {
             ClientConfig destination = reached(ownConnection().ofContext(context));
-            TenantMoves.Options options = new TenantMoves.Options(
+            TenantMover.Options options = new TenantMover.Options(
                     isDryRun, mayLeaveBehind, output()::incomplete, exposureOption.consent(output()));
-            TenantMoves.Arrival arrival = moves.move(reached(connection()), destination, options);
+            TenantMover.Arrival arrival = moves.move(reached(connection()), destination, options);
             return isDryRun && arrival.znodes() > 0
                     ? print(new JsonLine().put("dry_run", true), name + " can move; nothing was changed.")
                     : print(arrival, "by " + context);
@@ -99,7 +99,7 @@ abstract class TenantMoveCommand extends ConnectedCommand {
                     + " ephemeral znodes in its subtree.")
     static final class Freeze extends TenantMoveCommand {
         @Override
-        int run(TenantMoves moves) {
+        int run(TenantMover moves) {
             int ended = moves.freeze(reached(connection()));
             return print(new JsonLine().put("sessions", ended), name + " is frozen; sessions ended: " + ended + ".");
         }
@@ -112,7 +112,7 @@ abstract class TenantMoveCommand extends ConnectedCommand {
         private boolean isForced;
 
         @Override
-        int run(TenantMoves moves) throws InterruptedException {
+        int run(TenantMover moves) throws InterruptedException {
             moves.unfreeze(reached(connection()), isForced);
             return print(new JsonLine(), name + " is served here.");
         }
@@ -128,13 +128,13 @@ abstract class TenantMoveCommand extends ConnectedCommand {
         private Path file = Path.of("");
 
         @Override
-        int run(TenantMoves moves) {
+        int run(TenantMover moves) {
             BackupDestination target = new BackupDestination(file);
             target.obstacle().ifPresent(obstacle -> {
                 throw wrongUsage(obstacle);
             });
             target.remark().ifPresent(output()::remark);
-            TenantMoves.Backup backup = moves.backup(reached(connection()));
+            TenantMover.Backup backup = moves.backup(reached(connection()));
             long bytes = DirectoryBackup.write(target, backup.content());
             Output output = target.resultOutput(output());
             backup.omissions().forEach(output::incomplete);
@@ -172,7 +172,7 @@ abstract class TenantMoveCommand extends ConnectedCommand {
         private final ExposureOption exposureOption = new ExposureOption();
 
         @Override
-        int run(TenantMoves moves) throws InterruptedException {
+        int run(TenantMover moves) throws InterruptedException {
             try {
                 return print(
                         moves.restore(file, reached(connection()), exposureOption.consent(output()), isForced), "here");
@@ -195,7 +195,7 @@ abstract class TenantMoveCommand extends ConnectedCommand {
         private boolean isForced;
 
         @Override
-        int run(TenantMoves moves) {
+        int run(TenantMover moves) {
             boolean existed = moves.discard(reached(connection()), isForced);
             return print(
                     new JsonLine().put("existed", existed),

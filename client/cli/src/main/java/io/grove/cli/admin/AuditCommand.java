@@ -3,7 +3,6 @@ package io.grove.cli.admin;
 import io.grove.api.internal.text.Spelling;
 import io.grove.cli.ConnectedCommand;
 import io.grove.cli.ConnectionOptions;
-import io.grove.cli.DataFolders.RefusedException;
 import io.grove.cli.GroveCli;
 import io.grove.cli.Listing;
 import io.grove.cli.time.PointInTime;
@@ -12,6 +11,8 @@ import io.grove.client.AuditOptions;
 import io.grove.client.AuditRecord;
 import io.grove.client.GroveException.Reason;
 import io.grove.client.Root;
+import io.grove.ratis.directory.FileFault;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -210,18 +211,16 @@ public final class AuditCommand extends ConnectedCommand {
         for (String option : misplaced) {
             throw wrongUsage("--data needs no ensemble, so " + option + " cannot be combined with it");
         }
-        if (!(source() instanceof GroveCli cli) || cli.folders() == null) {
-            throw wrongUsage("this build does not include the server, so it cannot read --data");
-        }
         try {
             List<AuditRecord> records =
-                    cli.folders().auditRecords(directory, wanted, outcomes.isEmpty() ? limit : Integer.MAX_VALUE);
+                    AuditDirectory.read(directory, wanted, outcomes.isEmpty() ? limit : Integer.MAX_VALUE);
             print(AuditSurvey.merged(records.stream().filter(hasOutcome()).toList(), limit));
             return 0;
         } catch (IllegalArgumentException e) {
             throw wrongUsage(String.valueOf(e.getMessage()));
-        } catch (RefusedException e) {
-            output().failure(e.reason(), String.valueOf(e.getMessage()), Optional.empty());
+        } catch (IOException e) {
+            String problem = "the records in " + directory + " cannot be read: " + FileFault.text(e);
+            output().failure("UNREADABLE", problem, Optional.empty());
             return GroveCli.REFUSED;
         }
     }

@@ -1,13 +1,12 @@
 package io.grove.cli.history;
 
 import io.grove.cli.ConnectionOptions;
-import io.grove.cli.GroveCli;
 import io.grove.cli.JsonLine;
 import io.grove.cli.Output;
 import io.grove.cli.StopSignal;
 import io.grove.cli.TextTable;
 import io.grove.cli.admin.SessionsCommand;
-import io.grove.cli.past.PastBackups;
+import io.grove.cli.past.ReplayedBackups;
 import io.grove.client.BackupSummary;
 import io.grove.client.ClientConfig;
 import io.grove.client.GroveAdmin;
@@ -118,10 +117,7 @@ public final class BackupCommand extends SessionsCommand.AdminCommand {
         if (data == null) {
             return super.call();
         }
-        if (!(source() instanceof GroveCli cli) || cli.folders() == null) {
-            throw wrongUsage("this build does not include the server, so it cannot read --data");
-        }
-        return new DirectoryBackup(cli.folders(), data, isIncomplete, target.resultOutput(output())).write(target);
+        return new DirectoryBackup(data, isIncomplete, target.resultOutput(output())).write(target);
     }
 
     private boolean has(String option) {
@@ -141,13 +137,12 @@ public final class BackupCommand extends SessionsCommand.AdminCommand {
         if (spec().commandLine().getParseResult().hasMatchedPositional(0)) {
             throw wrongUsage("--follow writes into its directory, so it accepts no FILE");
         }
-        PastBackups.Plan plan = fromArguments(() -> following.plan().orElseThrow());
-        PastBackups backups = histories().backups();
+        ReplayedBackups.Plan plan = fromArguments(() -> following.plan().orElseThrow());
         ClientConfig config = connection().configWithoutSession();
         PrintWriter err = output().err();
         StopSignal signal = source().takeStopSignal();
         try {
-            backups.follow(
+            ReplayedBackups.follow(
                     has("--timeout") ? config : config.withRequestTimeout(FOLLOW_TIMEOUT),
                     plan,
                     signal.stopped(),
@@ -179,8 +174,8 @@ public final class BackupCommand extends SessionsCommand.AdminCommand {
                     "a backup cannot be written into the directory that it is read from: choose another location");
         }
         Output output = target.resultOutput(output());
-        PastBackups.State state =
-                find(new PastBackups.Wanted(point.value(), above, line -> Output.say(output.err(), line)));
+        ReplayedBackups.State state =
+                find(new ReplayedBackups.Wanted(point.value(), above, line -> Output.say(output.err(), line)));
         long bytes = DirectoryBackup.write(target, state.content()::write);
         JsonLine fields = new JsonLine()
                 .put("file", file.toString())
@@ -203,16 +198,15 @@ public final class BackupCommand extends SessionsCommand.AdminCommand {
         return 0;
     }
 
-    private PastBackups.State find(PastBackups.Wanted wanted) {
-        PastBackups backups = histories().backups();
+    private ReplayedBackups.State find(ReplayedBackups.Wanted wanted) {
         if (from != null) {
-            return backups.ofFiles(from, wanted);
+            return ReplayedBackups.ofFiles(from, wanted);
         }
         if (data != null) {
-            return backups.ofDataFolder(data, wanted);
+            return ReplayedBackups.ofDataFolder(data, wanted);
         }
         connection().requireReachable();
-        return backups.ofEnsemble(connection().configWithoutSession(), isStale, wanted);
+        return ReplayedBackups.ofEnsemble(connection().configWithoutSession(), isStale, wanted);
     }
 
     @Override

@@ -1,19 +1,23 @@
 package io.grove.cli.history;
 
-import io.grove.cli.DataFolders;
-import io.grove.cli.DataFolders.Content;
-import io.grove.cli.DataFolders.RefusedException;
 import io.grove.cli.GroveCli;
 import io.grove.cli.JsonLine;
 import io.grove.cli.Output;
 import io.grove.cli.OutputFormat;
 import io.grove.cli.TextTable;
+import io.grove.cli.file.BackupWriter;
+import io.grove.ratis.StoppedMember;
+import io.grove.ratis.directory.DirectoryRejectedException;
+import io.grove.replication.EnsembleId;
+import io.grove.snapshot.SnapshotWriter;
+import java.io.BufferedOutputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,32 +25,46 @@ import java.util.Optional;
  * A backup of a stopped member's data. Users need it when the other members are lost, so it reports which writes are
  * known to be committed.
  */
-public record DirectoryBackup(DataFolders directories, Path directory, boolean isIncomplete, Output output) {
+public record DirectoryBackup(Path directory, boolean isIncomplete, Output output) {
+    private static final int BUFFER_BYTES = 256 << 10;
 
     /** Writes the backup, and returns the exit code. */
     int write(BackupDestination target) {
-        Content content;
         try {
-            content = directories.read(directory);
-            if (!target.isStream()
-                    && target.path()
-                            .toAbsolutePath()
-                            .normalize()
-                            .startsWith(directory.toAbsolutePath().normalize())) {
-                throw new RefusedException(
-                        "WRONG_PLACE", "a backup cannot be written into a data directory: choose another location");
-            }
-            rejectDamage(content);
-        } catch (RefusedException e) {
-            output.failure(e.reason(), String.valueOf(e.getMessage()), Optional.empty());
-            return GroveCli.REFUSED;
+            return write(target, StoppedMember.read(directory));
+        } catch (DirectoryRejectedException e) {
+            return refused(e.reason().name(), String.valueOf(e.getMessage()));
         }
-        print(target, content, write(target, content.backup()));
+    }
+
+    /** Writes the backup of what was read from the directory, and returns the exit code. */
+    int write(BackupDestination target, StoppedMember content) {
+        Path file = target.path().toAbsolutePath().normalize();
+        if (!target.isStream() && file.startsWith(directory.toAbsolutePath().normalize())) {
+            return refused("WRONG_PLACE", "a backup cannot be written into a data directory: choose another location");
+        }
+        if (content.damage().isPresent() && !isIncomplete) {
+            return refused(
+                    "DAMAGED",
+                    content.damage().get() + ". The data before it can be read: " + content.state().tree().znodeCount()
+                            + " znodes, up to zxid " + content.state().zxid() + " of " + time(content)
+                            + ". Look for a better copy first; --incomplete writes this one");
+        }
+        BackupWriter backup = out -> SnapshotWriter.write(
+                content.state(),
+                content.ensemble().map(EnsembleId::value),
+                new BufferedOutputStream(out, BUFFER_BYTES));
+        print(target, content, write(target, backup));
         return 0;
     }
 
+    private int refused(String reason, String message) {
+        output.failure(reason, message, Optional.empty());
+        return GroveCli.REFUSED;
+    }
+
     /** Writes a backup, and returns its size. */
-    public static long write(BackupDestination target, DataFolders.Writer backup) {
+    public static long write(BackupDestination target, BackupWriter backup) {
         return target.write(out -> {
             Counting counting = new Counting(out);
             backup.write(counting);
@@ -74,51 +92,42 @@ public record DirectoryBackup(DataFolders directories, Path directory, boolean i
         }
     }
 
-    private void rejectDamage(Content content) throws RefusedException {
-        if (content.damage().isPresent() && !isIncomplete) {
-            throw new RefusedException(
-                    "DAMAGED",
-                    content.damage().get() + ". The data before it can be read: " + content.znodes()
-                            + " znodes, up to zxid " + content.zxid() + " of " + time(content)
-                            + ". Look for a better copy first; --incomplete writes this one");
-        }
-    }
-
-    private void print(BackupDestination target, Content content, long bytes) {
+    private void print(BackupDestination target, StoppedMember content, long bytes) {
+        String digest = HexFormat.of().toHexDigits(content.state().digest());
         JsonLine fields = new JsonLine()
                 .put("file", target.path().toString())
                 .put("member", content.member())
-                .put("zxid", content.zxid())
+                .put("zxid", content.state().zxid())
                 .put("term", content.term())
                 .put("committed_zxid", content.committedZxid())
-                .put("time_ms", content.timeMs())
-                .put("digest", content.digest())
-                .put("znodes", content.znodes())
+                .put("time_ms", content.state().timeMs())
+                .put("digest", digest)
+                .put("znodes", content.state().tree().znodeCount())
                 .put("bytes", bytes)
                 .put("damage", content.damage().orElse(null))
                 .put("remarks", String.join("; ", content.remarks()));
         TextTable table = new TextTable("file", target.path().toString())
                 .row("member", content.member())
-                .row("zxid", content.zxid())
+                .row("zxid", content.state().zxid())
                 .row("term", content.term())
                 .row("last write", time(content))
-                .row("digest", content.digest())
-                .row("znodes", content.znodes())
+                .row("digest", digest)
+                .row("znodes", content.state().tree().znodeCount())
                 .row("bytes", bytes);
-        output.result(fields, content.zxid(), table);
+        output.result(fields, content.state().zxid(), table);
         if (output.format() == OutputFormat.TEXT) {
             sentences(content).forEach(output::line);
         }
     }
 
-    private static List<String> sentences(Content content) {
+    private static List<String> sentences(StoppedMember content) {
         List<String> sentences = new ArrayList<>();
         long committed = content.committedZxid();
         sentences.add(
-                committed == content.zxid()
+                committed == content.state().zxid()
                         ? "All writes in the backup were committed."
                         : "Writes are known to be committed up to zxid " + committed + ". Zxids " + (committed + 1)
-                                + " to " + content.zxid()
+                                + " to " + content.state().zxid()
                                 + " are in the backup, too, but may never have been acknowledged.");
         content.damage().ifPresent(damage -> sentences.add("The data after it is missing: " + damage + "."));
         sentences.add("Writes that other members acknowledged without this one are missing.");
@@ -126,7 +135,7 @@ public record DirectoryBackup(DataFolders directories, Path directory, boolean i
         return sentences;
     }
 
-    private static Instant time(Content content) {
-        return Instant.ofEpochMilli(content.timeMs());
+    private static Instant time(StoppedMember content) {
+        return Instant.ofEpochMilli(content.state().timeMs());
     }
 }

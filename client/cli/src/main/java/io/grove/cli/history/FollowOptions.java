@@ -1,6 +1,6 @@
 package io.grove.cli.history;
 
-import io.grove.cli.past.PastBackups;
+import io.grove.cli.past.ReplayedBackups;
 import io.grove.cli.time.DurationOption;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ final class FollowOptions {
     private @Nullable Path copied;
 
     /** The plan; empty without {@code --follow}. Throws {@link IllegalArgumentException} for wrong values. */
-    Optional<PastBackups.Plan> plan() {
+    Optional<ReplayedBackups.Plan> plan() {
         if (directory == null) {
             return Optional.empty();
         }
@@ -64,7 +64,7 @@ final class FollowOptions {
         require(!fullEvery.isZero(), "--full-every must be above 0");
         require(keep >= 1, "--keep must be at least 1");
         require(copied == null || metrics != null, "--copied requires --metrics");
-        return Optional.of(new PastBackups.Plan(
+        return Optional.of(new ReplayedBackups.Plan(
                 directory, every, fullEvery, keep, metrics == null ? null : address(metrics), copied));
     }
 

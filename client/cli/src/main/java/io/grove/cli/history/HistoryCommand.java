@@ -8,6 +8,7 @@ import io.grove.cli.OutputFormat;
 import io.grove.cli.admin.AuditText;
 import io.grove.cli.past.Past;
 import io.grove.cli.past.PastPoint;
+import io.grove.cli.past.ReplayedHistories;
 import io.grove.cli.subtree.Change;
 import io.grove.cli.subtree.Grants;
 import io.grove.cli.subtree.Omissions;
@@ -246,7 +247,7 @@ public final class HistoryCommand {
             }
             connection().requireReachable();
             List<String> left =
-                    histories().purge(connection().configWithoutSession(), replacesBackups, output()::remark);
+                    ReplayedHistories.purge(connection().configWithoutSession(), replacesBackups, output()::remark);
             left.forEach(output()::incomplete);
             if (!left.isEmpty()) {
                 return GroveCli.REFUSED;

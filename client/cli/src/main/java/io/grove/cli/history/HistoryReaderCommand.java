@@ -3,6 +3,7 @@ package io.grove.cli.history;
 import io.grove.cli.ConnectedCommand;
 import io.grove.cli.past.Past;
 import io.grove.cli.past.PastPoint;
+import io.grove.cli.past.ReplayedHistories;
 import io.grove.client.internal.request.PathRules;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,7 +93,7 @@ abstract class HistoryReaderCommand extends ConnectedCommand {
         if (!from.toString().equals("-") && !Files.exists(from)) {
             throw wrongUsage("there is no file or directory " + from);
         }
-        return RootedHistoryView.of(connection().root(), histories().ofFiles(from, output()::remark));
+        return RootedHistoryView.of(connection().root(), ReplayedHistories.ofFiles(from, output()::remark));
     }
 
     /** The history that the members keep. */
@@ -100,6 +101,6 @@ abstract class HistoryReaderCommand extends ConnectedCommand {
         connection().requireReachable();
         return RootedHistoryView.of(
                 connection().root(),
-                histories().ofEnsemble(connection().configWithoutSession(), isStale, output()::remark));
+                ReplayedHistories.ofEnsemble(connection().configWithoutSession(), isStale, output()::remark));
     }
 }

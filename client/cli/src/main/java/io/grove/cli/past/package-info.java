@@ -1,4 +1,4 @@
-/** The commands' view of the tree's history. A build that includes the state machine replays the history for them. */
+/** Replays the history of an ensemble or a backup, and writes continuous backups. */
 @NullMarked
 package io.grove.cli.past;
 

@@ -2,9 +2,15 @@ package io.grove.cli.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grove.cli.DataFolders;
-import io.grove.cli.DataFolders.Content;
 import io.grove.cli.GroveCli;
+import io.grove.cli.Output;
+import io.grove.cli.OutputFormat;
+import io.grove.machine.MachineState;
+import io.grove.ratis.StoppedMember;
+import io.grove.snapshot.SnapshotReader;
+import io.grove.testing.States;
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -22,45 +28,36 @@ class DirectoryBackupTest {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
 
-    private int backup(long committedZxid, Optional<String> damage, String... more) {
-        DataFolders directories = data -> new Content(
-                "m1",
-                20,
-                3,
-                committedZxid,
-                0,
-                "0",
-                7,
-                damage,
-                List.of("it rains"),
-                out -> out.write(new byte[] {1, 2}));
-        String[] arguments = new String[more.length + 3];
-        arguments[0] = "backup";
-        arguments[1] = directory.resolve("copy").toString();
-        arguments[2] = "--data=" + directory.resolve("data");
-        System.arraycopy(more, 0, arguments, 3, more.length);
-        return GroveCli.fullCommandLine(directories)
-                .setOut(new PrintWriter(out))
-                .setErr(new PrintWriter(err))
-                .execute(arguments);
+    private final MachineState state = States.rich();
+
+    private int backup(long committedZxid, Optional<String> damage, boolean isIncomplete) {
+        StoppedMember content =
+                new StoppedMember("", Optional.empty(), "m1", state, 3, 9, committedZxid, damage, List.of("it rains"));
+        Output output = new Output(new PrintWriter(out), new PrintWriter(err), OutputFormat.TEXT);
+        return new DirectoryBackup(directory.resolve("data"), isIncomplete, output)
+                .write(new BackupDestination(directory.resolve("copy")), content);
     }
 
     @Test
-    void reportsWhichWritesAreKnownToBeCommitted() throws Exception {
-        assertThat(backup(18, Optional.empty())).isZero();
+    void reportsWhichWritesAreKnownToBeCommitted() throws IOException {
+        assertThat(backup(18, Optional.empty(), false)).isZero();
 
         assertThat(out.toString())
-                .contains("up to zxid 18", "Zxids 19 to 20", "may never have been", "Note: it rains.");
-        assertThat(Files.readAllBytes(directory.resolve("copy"))).containsExactly(1, 2);
+                .contains("up to zxid 18", "Zxids 19 to " + state.zxid(), "may never have been", "Note: it rains.");
+        try (InputStream in = Files.newInputStream(directory.resolve("copy"))) {
+            States.assertSame(state, SnapshotReader.read(in));
+        }
     }
 
     @Test
     void writesWhatIsLeftOfADamagedDirectoryOnlyOnRequest() {
-        assertThat(backup(20, Optional.of("a file is missing"))).isEqualTo(GroveCli.REFUSED);
-        assertThat(err.toString()).contains("DAMAGED", "a file is missing", "up to zxid 20", "--incomplete");
+        Optional<String> damage = Optional.of("a file is missing");
+
+        assertThat(backup(state.zxid(), damage, false)).isEqualTo(GroveCli.REFUSED);
+        assertThat(err.toString()).contains("DAMAGED", damage.get(), "up to zxid " + state.zxid(), "--incomplete");
         assertThat(directory.resolve("copy")).doesNotExist();
 
-        assertThat(backup(20, Optional.of("a file is missing"), "--incomplete")).isZero();
+        assertThat(backup(state.zxid(), damage, true)).isZero();
         assertThat(out.toString())
                 .contains(
                         "All writes in the backup were committed", "The data after it is missing: a file is missing.");
@@ -68,7 +65,11 @@ class DirectoryBackupTest {
 
     @Test
     void needsNoEnsemble() {
-        assertThat(backup(20, Optional.empty(), "--servers=127.0.0.1:1")).isEqualTo(GroveCli.USAGE);
+        int exitCode = GroveCli.commandLine()
+                .setErr(new PrintWriter(err))
+                .execute("backup", directory.resolve("copy").toString(), "--data=" + directory, "--servers=127.0.0.1:1");
+
+        assertThat(exitCode).isEqualTo(GroveCli.USAGE);
         assertThat(err.toString()).contains("--servers cannot be combined with it");
     }
 }

@@ -87,7 +87,7 @@ class ArchitectureTest {
      * The tools' classes that may use gRPC and the protocol classes. They are listed by name because they have no
      * package of their own.
      */
-    private static final String ADAPTER_CLASSES = "io\\.grove\\.(tools|migration)\\b.*\\b"
+    private static final String ADAPTER_CLASSES = "io\\.grove\\.(cli|tools|migration)\\b.*\\b"
             + "(HistoryCalls|AccessValues|TenantCalls|MoveCalls|SnappyStream|RehearsalMember)\\b.*";
 
     /** The server's subpackages, from the highest layer to the lowest. */
@@ -96,7 +96,10 @@ class ArchitectureTest {
             server("endpoint", "peer", "admin"),
             server("http"),
             server("members", "audit", "tracing", "backup", "history.replay", "longpoll"),
-            server("pipeline"),
+            new String[] {"io.grove.server.pipeline"},
+            server("pipeline.stream", "pipeline.unary"),
+            server("pipeline.sessions"),
+            server("pipeline.checks"),
             server("tenant"),
             server("read"),
             server("write", "leader", "digest"),
@@ -121,7 +124,8 @@ class ArchitectureTest {
             cli("lock", "admin"),
             cli("znode"),
             new String[] {"io.grove.cli"},
-            cli("past"),
+            cli("past", "tenant"),
+            cli("state"),
             cli("file", "time", "document", "context", "certs", "program", "subtree", "policy", "bench"),
             cli("thread"));
 
@@ -309,11 +313,10 @@ class ArchitectureTest {
     void theClientKnowsTheProtocolOnly() {
         check(noClasses()
                 .that()
-                .resideInAnyPackage("io.grove.client..", "io.grove.cli..")
+                .resideInAPackage("io.grove.client..")
                 .should()
                 .dependOnClassesThat(resideInAnyPackage("io.grove..")
-                        .and(not(resideInAnyPackage(
-                                "io.grove", "io.grove.client..", "io.grove.cli..", "io.grove.api..")))));
+                        .and(not(resideInAnyPackage("io.grove", "io.grove.client..", "io.grove.api..")))));
     }
 
     @Test

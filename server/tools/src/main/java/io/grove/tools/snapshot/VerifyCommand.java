@@ -2,11 +2,11 @@ package io.grove.tools.snapshot;
 
 import io.grove.cli.GroveCli;
 import io.grove.cli.JsonLine;
+import io.grove.cli.past.BackupSurvey;
+import io.grove.cli.past.BackupSurvey.Report;
+import io.grove.cli.past.ReplayedHistoryView;
 import io.grove.machine.MachineState;
 import io.grove.migration.SnapshotFileCommand;
-import io.grove.tools.history.BackupSurvey;
-import io.grove.tools.history.BackupSurvey.Report;
-import io.grove.tools.history.ReplayedHistoryView;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;

@@ -13,7 +13,6 @@ import io.grove.client.Credential;
 import io.grove.client.GroveClient;
 import io.grove.client.Operation;
 import io.grove.server.testing.TestEnsemble;
-import io.grove.tools.snapshot.ServerDirectories;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -149,7 +148,7 @@ class AdministrationTest {
         assertThat(grove("audit", "--since=01/02/2026").err()).contains("day and month is ambiguous");
 
         Outcome ofDirectory = run(
-                GroveCli.fullCommandLine(new ServerDirectories()),
+                GroveCli.commandLine(),
                 "audit",
                 "/audited",
                 "--data=" + ensemble.directory("m1"));

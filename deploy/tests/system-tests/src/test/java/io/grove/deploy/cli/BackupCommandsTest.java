@@ -9,7 +9,6 @@ import io.grove.client.ClientConfig;
 import io.grove.client.CreateOptions;
 import io.grove.client.GroveClient;
 import io.grove.server.testing.TestEnsemble;
-import io.grove.tools.snapshot.ServerDirectories;
 import io.grove.tools.snapshot.SnapshotCommand;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -63,7 +62,7 @@ class BackupCommandsTest {
     private static Outcome grove(String... arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        CommandLine line = GroveCli.fullCommandLine(new ServerDirectories(), new SnapshotCommand())
+        CommandLine line = GroveCli.commandLine(new SnapshotCommand())
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(err));
         return new Outcome(line.execute(arguments), out.toString(), err.toString());

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.grove.Grove;
 import io.grove.api.internal.net.FreePorts;
+import io.grove.cli.past.HistoryCalls;
+import io.grove.cli.past.MemberHistory;
 import io.grove.client.ClientConfig;
 import io.grove.client.CreateOptions;
 import io.grove.client.Credential;
@@ -22,8 +24,6 @@ import io.grove.machine.MachineState;
 import io.grove.server.request.PageToken;
 import io.grove.server.testing.Browser;
 import io.grove.server.testing.TestEnsemble;
-import io.grove.tools.history.HistoryCalls;
-import io.grove.tools.history.MemberHistory;
 import io.grove.tree.ZnodePath;
 import java.nio.file.Path;
 import java.security.MessageDigest;

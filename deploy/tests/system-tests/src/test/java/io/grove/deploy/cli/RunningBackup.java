@@ -2,10 +2,9 @@ package io.grove.deploy.cli;
 
 import static org.awaitility.Awaitility.await;
 
-import io.grove.cli.past.PastBackups;
+import io.grove.cli.past.ReplayedBackups;
 import io.grove.client.ClientConfig;
 import io.grove.server.testing.TestEnsemble;
-import io.grove.tools.history.ReplayedHistories;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -28,10 +27,10 @@ final class RunningBackup implements AutoCloseable {
 
     RunningBackup(ClientConfig config, Path directory, Duration every, Duration fullEvery, int keep) {
         InetSocketAddress metrics = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        PastBackups.Plan plan =
-                new PastBackups.Plan(directory, every, fullEvery, keep, metrics, directory.resolve("copied"));
+        ReplayedBackups.Plan plan =
+                new ReplayedBackups.Plan(directory, every, fullEvery, keep, metrics, directory.resolve("copied"));
         run = CompletableFuture.runAsync(
-                () -> new ReplayedHistories().backups().follow(config, plan, stop, lines::add),
+                () -> ReplayedBackups.follow(config, plan, stop, lines::add),
                 task -> new Thread(task, "follow").start());
     }
 

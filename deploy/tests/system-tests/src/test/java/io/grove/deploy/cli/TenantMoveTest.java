@@ -7,8 +7,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.grove.Grove;
 import io.grove.cli.GroveCli;
-import io.grove.cli.TenantMoves.Options;
 import io.grove.cli.subtree.Exposure;
+import io.grove.cli.tenant.TenantMover;
+import io.grove.cli.tenant.TenantMover.Options;
 import io.grove.client.AccessEdit;
 import io.grove.client.Acl;
 import io.grove.client.AclOptions;
@@ -36,9 +37,7 @@ import io.grove.machine.MachineState;
 import io.grove.server.testing.TestEnsemble;
 import io.grove.snapshot.SnapshotReader;
 import io.grove.tools.GroveMain;
-import io.grove.tools.snapshot.ServerDirectories;
 import io.grove.tools.snapshot.SnapshotCommand;
-import io.grove.tools.tenant.TenantMover;
 import io.grove.tree.ZnodePath;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -122,7 +121,7 @@ class TenantMoveTest {
             StringWriter text = new StringWriter();
             List<String> all = new ArrayList<>(List.of(arguments));
             all.addAll(List.of("--servers=" + servers, "--auth=" + AUTH));
-            int actual = GroveCli.fullCommandLine(new ServerDirectories(), new SnapshotCommand())
+            int actual = GroveCli.commandLine(new SnapshotCommand())
                     .setOut(new PrintWriter(text, true))
                     .setErr(new PrintWriter(text, true))
                     .execute(all.toArray(String[]::new));

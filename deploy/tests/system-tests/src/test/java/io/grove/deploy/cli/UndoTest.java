@@ -8,6 +8,8 @@ import static org.awaitility.Awaitility.await;
 import io.grove.Grove;
 import io.grove.cli.past.Past;
 import io.grove.cli.past.PastPoint;
+import io.grove.cli.past.ReplayedHistories;
+import io.grove.cli.past.ReplayedHistoryView;
 import io.grove.cli.subtree.Recovery;
 import io.grove.cli.subtree.Undelete;
 import io.grove.cli.subtree.Writing;
@@ -34,8 +36,6 @@ import io.grove.machine.MachineState;
 import io.grove.server.testing.TestEnsemble;
 import io.grove.snapshot.BackupInput;
 import io.grove.snapshot.SnapshotReader;
-import io.grove.tools.history.ReplayedHistories;
-import io.grove.tools.history.ReplayedHistoryView;
 import io.grove.tree.FirstNumbers;
 import java.io.IOException;
 import java.io.InputStream;
@@ -121,7 +121,7 @@ class UndoTest {
 
     /** Restores with overwrite, calling {@code beforeWrite} before each write. */
     private static void restore(String path, long zxid, Runnable beforeWrite) throws InterruptedException {
-        try (Past past = new ReplayedHistories().ofEnsemble(config, false, remark -> {})) {
+        try (Past past = ReplayedHistories.ofEnsemble(config, false, remark -> {})) {
             Recovery recovery = past.recovery(path, path, new PastPoint(zxid, Long.MAX_VALUE));
             new Undelete(recovery, recovery.end(), new Undelete.Choice(path, true, true))
                     .run(new Writing(
