@@ -2561,10 +2561,9 @@ type WriteRequest struct {
 	// take at most 32 KiB together, and for fewer numbers while the state is above its size limit, or the results of the
 	// session's tenant are above their share of it.
 	//
-	// A different request with a used number is never applied, and fails with DUPLICATE_WRITE. In two cases a member
-	// detects only another kind of operation, another created path, or other kinds of operations in a commit, and
-	// otherwise returns the first result: if the member has loaded that result from a snapshot, when it restarted or
-	// caught up.
+	// A different request with a used number is never applied, and fails with DUPLICATE_WRITE. Below feature level 3, a
+	// member that has loaded the first result from a snapshot detects only another kind of operation, another created
+	// path, or other kinds of operations in a commit, and otherwise returns the first result.
 	WriteNumber int64 `protobuf:"varint,2,opt,name=write_number,json=writeNumber,proto3" json:"write_number,omitempty"`
 	// The write.
 	//

@@ -23,8 +23,10 @@ final class OriginCodec {
             case RouteEntry.ROUTE_ENTRY_MEMBER_UNSPECIFIED_VALUE ->
                 member.isEmpty() && checksum == 0 ? WriteOrigin.NONE : null;
             case RouteEntry.ROUTE_ENTRY_STREAM_VALUE -> new WriteOrigin(WriteOrigin.Route.STREAM, member, checksum);
-            case RouteEntry.ROUTE_ENTRY_WRITE_CALL_VALUE -> new WriteOrigin(WriteOrigin.Route.WRITE_CALL, member, checksum);
-            case RouteEntry.ROUTE_ENTRY_ZOOKEEPER_VALUE -> new WriteOrigin(WriteOrigin.Route.ZOOKEEPER, member, checksum);
+            case RouteEntry.ROUTE_ENTRY_WRITE_CALL_VALUE ->
+                new WriteOrigin(WriteOrigin.Route.WRITE_CALL, member, checksum);
+            case RouteEntry.ROUTE_ENTRY_ZOOKEEPER_VALUE ->
+                new WriteOrigin(WriteOrigin.Route.ZOOKEEPER, member, checksum);
             default -> null;
         };
     }

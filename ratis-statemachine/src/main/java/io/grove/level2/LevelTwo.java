@@ -97,7 +97,8 @@ public final class LevelTwo {
         }
         Matcher call = WRITE_CALL.matcher(identity.id());
         return call.matches()
-                ? new WriteOrigin(WriteOrigin.Route.WRITE_CALL, call.group(1), Integer.parseUnsignedInt(call.group(2), 16))
+                ? new WriteOrigin(
+                        WriteOrigin.Route.WRITE_CALL, call.group(1), Integer.parseUnsignedInt(call.group(2), 16))
                 : null;
     }
 

@@ -44,7 +44,8 @@ final class PathRules {
         char c = path.charAt(offset);
         if (isForbidden(c)) {
             throw new IllegalArgumentException(String.format(
-                    "path has the forbidden character U+%04X after '%s'", path.codePointAt(offset), path.substring(0, offset)));
+                    "path has the forbidden character U+%04X after '%s'",
+                    path.codePointAt(offset), path.substring(0, offset)));
         }
     }
 

@@ -126,7 +126,8 @@ final class RandomCommands {
     }
 
     private Command rejected() {
-        Result.Failure failure = Result.Failure.of(any(List.of(ErrorCode.OVERLOADED, ErrorCode.UNIMPLEMENTED)), path().value());
+        Result.Failure failure =
+                Result.Failure.of(any(List.of(ErrorCode.OVERLOADED, ErrorCode.UNIMPLEMENTED)), path().value());
         return Command.Rejected.of(Command.Rejected.Cause.REQUEST, open(), failure, Explanation.of("why"));
     }
 

@@ -195,7 +195,10 @@ final class SnapshotDamageTest {
         SnapshotItem root = system(0, "", 1);
 
         assertRejected(
-                snapshotOf(new SnapshotItem.Header(1, 0, DIGEST_OF_EMPTY, 1, MoveProgress.NONE, Optional.empty()), root, footer),
+                snapshotOf(
+                        new SnapshotItem.Header(1, 0, DIGEST_OF_EMPTY, 1, MoveProgress.NONE, Optional.empty()),
+                        root,
+                        footer),
                 "digest of another");
         assertRejected(snapshotOf(header, root, znode(2, "a", Acl.OPEN), footer), "no parent");
         assertRejected(snapshotOf(header, root, znode(1, "a/b", Acl.OPEN), footer), "a slash in a name");
@@ -249,7 +252,14 @@ final class SnapshotDamageTest {
 
     private static SnapshotItem session(long id) {
         return new SnapshotItem.OfSession(
-                new SessionId(id), new OpenSession(1, new byte[0], "", false), 1, 0, 0, "", false, ContenderChanges.NONE);
+                new SessionId(id),
+                new OpenSession(1, new byte[0], "", false),
+                1,
+                0,
+                0,
+                "",
+                false,
+                ContenderChanges.NONE);
     }
 
     @SuppressWarnings("ReferenceEquality") // Only this one item is left out.

@@ -288,7 +288,8 @@ public final class Samples {
         envelopes.add(new CommandEnvelope(new SessionId(1), -1, -1, -1, Caller.ANONYMOUS, new Barrier()));
         for (WriteOrigin.Route route : EnumSet.complementOf(EnumSet.of(WriteOrigin.Route.MEMBER))) {
             Command set = new Command.SetData(ZnodePath.ROOT, null, Expected.ANY);
-            envelopes.add(new CommandEnvelope(SESSION, 2, 41, 40, Caller.ENSEMBLE, set, new WriteOrigin(route, "m1", -2)));
+            envelopes.add(
+                    new CommandEnvelope(SESSION, 2, 41, 40, Caller.ENSEMBLE, set, new WriteOrigin(route, "m1", -2)));
         }
         return List.copyOf(envelopes);
     }

@@ -86,7 +86,8 @@ final class ScenarioCommands {
         if (error.equals("full")) {
             return Command.Rejected.stateFull(write, 1_000);
         }
-        Command.Rejected.Cause cause = line.has("denied") ? Command.Rejected.Cause.DENIAL : Command.Rejected.Cause.REQUEST;
+        Command.Rejected.Cause cause =
+                line.has("denied") ? Command.Rejected.Cause.DENIAL : Command.Rejected.Cause.REQUEST;
         return Command.Rejected.of(
                 cause, write, Result.Failure.of(ErrorCode.valueOf(error), write.target()), Explanation.of("why"));
     }

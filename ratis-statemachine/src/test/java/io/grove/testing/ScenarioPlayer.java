@@ -120,7 +120,9 @@ public final class ScenarioPlayer {
                         line.number("acknowledged").orElse(0),
                         caller(line, Caller.ANONYMOUS),
                         command,
-                        line.has("zookeeper") ? new WriteOrigin(WriteOrigin.Route.ZOOKEEPER, "m1", 0) : WriteOrigin.NONE),
+                        line.has("zookeeper")
+                                ? new WriteOrigin(WriteOrigin.Route.ZOOKEEPER, "m1", 0)
+                                : WriteOrigin.NONE),
                 line);
     }
 

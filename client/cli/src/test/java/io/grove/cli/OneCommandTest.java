@@ -9,9 +9,7 @@ import org.junit.jupiter.api.Test;
 /** Which subcommands are built for one CLI invocation. */
 class OneCommandTest {
     private static Set<String> commandsFor(String... arguments) {
-        return GroveCli.commandLineFor(List.of(arguments))
-                .getSubcommands()
-                .keySet();
+        return GroveCli.commandLineFor(List.of(arguments)).getSubcommands().keySet();
     }
 
     @Test

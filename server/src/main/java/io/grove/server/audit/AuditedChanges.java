@@ -79,7 +79,9 @@ public final class AuditedChanges implements AppliedObserver {
         }
         proposed.add(write);
         // Only a stream proposes such a write. Its attach is unknown here if a snapshot has skipped it.
-        if (!isAttachedHere(write) && !isOwn.test(write.sessionId()) && write.origin().route() != WriteOrigin.Route.WRITE_CALL) {
+        if (!isAttachedHere(write)
+                && !isOwn.test(write.sessionId())
+                && write.origin().route() != WriteOrigin.Route.WRITE_CALL) {
             attachedHere = attachedHere.plus(write.sessionId(), write.attachEpoch());
         }
     }

@@ -226,5 +226,4 @@ public final class DigestExchange {
             whenWrong.accept(wrong);
         }
     }
-
 }

@@ -37,7 +37,8 @@ public record CallContext(
 
     /** Makes a request for the client. The future completes on the executor. */
     CompletableFuture<ServerResponse> submit(Request request) {
-        return core.pipeline().unary()
+        return core.pipeline()
+                .unary()
                 .submitUnary(request, caller, connection, departure, timeoutMs)
                 .thenApplyAsync(response -> response, executor);
     }

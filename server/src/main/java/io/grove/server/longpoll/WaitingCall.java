@@ -114,7 +114,9 @@ public abstract class WaitingCall {
         MemberCore core = context.core();
         Runnable drain = () -> step(this::wake);
         stream = isCharged
-                ? core.pipeline().streams().watchWithoutCharge(watch, fromZxid, context.caller(), context.executor(), drain)
+                ? core.pipeline()
+                        .streams()
+                        .watchWithoutCharge(watch, fromZxid, context.caller(), context.executor(), drain)
                 : core.pipeline().streams().watch(watch, fromZxid, context.caller(), context.executor(), drain);
         isCharged = true;
         stream.expireWith(context.proof(), core.credentials());

@@ -25,7 +25,8 @@ public record AclResets(MemberCore core) {
         // Do not add the privileged identity for /zookeeper: it would bypass the check that keeps administrators from
         // locking themselves out.
         Caller writer = setAcl.target().equals(SystemPaths.ZOOKEEPER.value()) ? caller : caller.with(Caller.ACL_RESET);
-        return core.pipeline().unary()
+        return core.pipeline()
+                .unary()
                 .submitUnary(new Request.Sync(), caller, timeoutMs)
                 .thenCompose(synced -> {
                     if (synced.isRejected()) {

@@ -134,7 +134,8 @@ public final class MemberCore {
         state.observe(writes.numbered());
         state.observe(sessions.slots());
         state.observe(pipeline.streams().revocations());
-        state.observe(new BurstThrottle(state, pipeline.streams().outboxes().backlogs(), writes.forwarder(), ports.scheduler()));
+        state.observe(new BurstThrottle(
+                state, pipeline.streams().outboxes().backlogs(), writes.forwarder(), ports.scheduler()));
     }
 
     /** The listener for the commands that the log applies. */

@@ -48,12 +48,14 @@ public final class ClientWrite {
      * @param requested for a request that is too malformed to have a command, a barrier
      */
     public ClientWrite(MachineState state, Caller caller, WriteOrigin source, Command requested) {
-        boolean isNumberedByClient = source.route() == WriteOrigin.Route.STREAM || source.route() == WriteOrigin.Route.WRITE_CALL;
+        boolean isNumberedByClient =
+                source.route() == WriteOrigin.Route.STREAM || source.route() == WriteOrigin.Route.WRITE_CALL;
         this.loggedCaller = state.access().withoutUnnamedGroups(caller);
         this.origin = isNumberedByClient && requested instanceof Command.OfClient
                 ? new WriteOrigin(source.route(), source.member(), LogCodec.checksum(requested))
                 : source;
-        this.operations = requested instanceof Command.Multi multi ? multi.operations().size() : 0;
+        this.operations =
+                requested instanceof Command.Multi multi ? multi.operations().size() : 0;
         this.requested = requested;
         this.logged = requested;
     }
@@ -93,7 +95,10 @@ public final class ClientWrite {
         if (trial != null && Reply.of(trial) instanceof Reply.Rejection error) {
             // The explanation of an invalid ACL stays out of the log, because it may contain password hashes.
             boolean isSensitive = error.reason() == RejectionReason.INVALID_ACL;
-            reject(Rejected.Cause.DENIAL, error, isSensitive ? "" : trial.explanation().text());
+            reject(
+                    Rejected.Cause.DENIAL,
+                    error,
+                    isSensitive ? "" : trial.explanation().text());
         }
     }
 

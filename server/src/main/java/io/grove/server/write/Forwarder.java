@@ -29,7 +29,13 @@ public final class Forwarder {
      * @param isAlone whether the ensemble has no other member
      * @param featureLevel the ensemble's level, which tells what the leader can read
      */
-    public Forwarder(MemberId self, ProposalBatcher batcher, PeerLink peers, Runnable onLost, BooleanSupplier isAlone, IntSupplier featureLevel) {
+    public Forwarder(
+            MemberId self,
+            ProposalBatcher batcher,
+            PeerLink peers,
+            Runnable onLost,
+            BooleanSupplier isAlone,
+            IntSupplier featureLevel) {
         this.self = self;
         this.batcher = batcher;
         this.peers = peers;

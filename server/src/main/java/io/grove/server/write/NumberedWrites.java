@@ -69,12 +69,7 @@ public final class NumberedWrites implements AppliedObserver {
         }
     }
 
-    NumberedWrites(
-            LocalState state,
-            Forwarder forwarder,
-            StateLimit limit,
-            Lanes lanes,
-            InternalSession internal) {
+    NumberedWrites(LocalState state, Forwarder forwarder, StateLimit limit, Lanes lanes, InternalSession internal) {
         this.internal = internal;
         this.state = state;
         this.forwarder = forwarder;

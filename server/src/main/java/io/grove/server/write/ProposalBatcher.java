@@ -136,7 +136,12 @@ public final class ProposalBatcher {
      * @param scheduler ends the pauses of sessions, and the wait of a requeue
      */
     public ProposalBatcher(
-            LogClock clock, Ticker ticker, LogEntrance entrance, Executor executor, Scheduler scheduler, Limits limits) {
+            LogClock clock,
+            Ticker ticker,
+            LogEntrance entrance,
+            Executor executor,
+            Scheduler scheduler,
+            Limits limits) {
         this.clock = clock;
         this.ticker = ticker;
         this.requeues = new Requeues(ticker);
@@ -145,7 +150,10 @@ public final class ProposalBatcher {
         this.executor = executor;
         this.commandsMax = limits.commandsMax();
         this.bytesInFlightMax = limits.bytesMax() / 4;
-        this.queue = new ProposalQueue(limits.queueMax(), MEMBERS_WAITING * limits.bytesMax(), session -> entrance.state().sessions().tenantOf(session));
+        this.queue = new ProposalQueue(
+                limits.queueMax(),
+                MEMBERS_WAITING * limits.bytesMax(),
+                session -> entrance.state().sessions().tenantOf(session));
     }
 
     /** This member may propose from now on. */

@@ -191,7 +191,12 @@ public final class SessionLane {
 
     /** Adds a write of a caller; it may complete within this call, if it was already applied. */
     public void write(
-            MachineState current, long writeNumber, Caller caller, Command command, WriteOrigin origin, WriteCompletion completion) {
+            MachineState current,
+            long writeNumber,
+            Caller caller,
+            Command command,
+            WriteOrigin origin,
+            WriteCompletion completion) {
         CommandEnvelope envelope =
                 new CommandEnvelope(sessionId, attachEpoch, writeNumber, acknowledged.get(), caller, command, origin);
         add(new WriteStep(envelope, completion));

@@ -64,7 +64,13 @@ public final class WritePath {
                         config.get(Settings.BATCH_COMMANDS_MAX),
                         QUEUE_FACTOR * (config.get(Settings.REQUESTS_IN_FLIGHT_MAX) + inFlightMax),
                         config.get(Settings.BYTES_IN_FLIGHT_MAX)));
-        forwarder = new Forwarder(self, batcher, ports.peers(), lanes::commandsLost, isAlone, () -> state.current().featureLevel());
+        forwarder = new Forwarder(
+                self,
+                batcher,
+                ports.peers(),
+                lanes::commandsLost,
+                isAlone,
+                () -> state.current().featureLevel());
         long timeoutMs = internalTimeoutMs(config);
         List<String> names = internalNames(self.value());
         Function<String, InternalSession> session = name -> new InternalSession(

@@ -235,7 +235,8 @@ class DigestExchangeTest {
                 assertThat(member.exchange.divergence().doubt()).isEmpty();
                 assertThat(member.exchange.divergence().differingCount()).isZero();
             });
-            agreedZxid = Math.max(agreedZxid, members.get(M1).exchange.divergence().agreedZxid());
+            agreedZxid =
+                    Math.max(agreedZxid, members.get(M1).exchange.divergence().agreedZxid());
         }
         assertThat(agreedZxid).as("they are compared").isGreaterThan(1_000);
     }
@@ -480,7 +481,9 @@ class DigestExchangeTest {
             return CompletableFuture.completedFuture(new DigestExchange.Response(
                     digests,
                     other.facts,
-                    isLeaderEarlier ? Optional.empty() : other.exchange.reports().listeners(),
+                    isLeaderEarlier
+                            ? Optional.empty()
+                            : other.exchange.reports().listeners(),
                     Optional.of(reading)));
         }
 

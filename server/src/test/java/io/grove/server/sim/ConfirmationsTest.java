@@ -143,7 +143,8 @@ class ConfirmationsTest {
     void silentZooKeeperClientThatReceivesEventsIsDisconnectedInTime() {
         SessionStream stream = node(false)
                 .core()
-                .pipeline().streams()
+                .pipeline()
+                .streams()
                 .connectUnnumbered(Caller.ANONYMOUS, ensemble.time, () -> {}, ResponseEncoder.NONE);
         open(stream, TIMEOUT_MS);
         ZnodePath root = new ZnodePath("/");
@@ -165,7 +166,8 @@ class ConfirmationsTest {
         Credential session = open(connect(follower), TIMEOUT_MS);
         ensemble.peers.lossProbability(1); // The leader cannot confirm the heartbeat before the close.
 
-        CompletableFuture<ServerResponse> call = follower.core().pipeline().unary().keepAlive(session, FOREVER_MS);
+        CompletableFuture<ServerResponse> call =
+                follower.core().pipeline().unary().keepAlive(session, FOREVER_MS);
         CompletableFuture<ServerResponse> closing =
                 node(true).core().pipeline().unary().closeSession(session, Caller.ANONYMOUS, FOREVER_MS);
         ensemble.time.advance(TICK_MS);

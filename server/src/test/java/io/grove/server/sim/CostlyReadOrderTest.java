@@ -56,7 +56,8 @@ class CostlyReadOrderTest {
 
     @Test
     void costlyReadIsNotComputedOnTheApplyThread() {
-        var future = core.pipeline().unary()
+        var future = core.pipeline()
+                .unary()
                 .submitUnary(
                         new Request.Read(children(), new ReadOptions(Consistency.LINEARIZABLE, 0)),
                         Caller.ANONYMOUS,
@@ -71,7 +72,8 @@ class CostlyReadOrderTest {
 
     @Test
     void aRequestThatWaitsTooLongIsRejected() {
-        var future = core.pipeline().unary()
+        var future = core.pipeline()
+                .unary()
                 .submitUnary(
                         new Request.Read(children(), new ReadOptions(Consistency.STALE, 0)), Caller.ANONYMOUS, 1_000);
         member.time().advance(1_001);
@@ -93,7 +95,8 @@ class CostlyReadOrderTest {
     }
 
     private SessionStream opened() {
-        SessionStream stream = core.pipeline().streams().connect(Caller.ANONYMOUS, member.time(), () -> {}, ResponseEncoder.NONE);
+        SessionStream stream =
+                core.pipeline().streams().connect(Caller.ANONYMOUS, member.time(), () -> {}, ResponseEncoder.NONE);
         stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "test", Map.of()));
         member.time().advance(500);
         assertThat(frames(stream)).first().isInstanceOf(OutboundFrame.Opened.class);

@@ -236,12 +236,16 @@ class DeniedWritesTest {
         ensemble.log.stall(ensemble.ids.get(lagging));
         AccessEdit bind = new AccessEdit.Bind("b.owner", ANN.identities().get(0));
         await(leader.core()
-                .pipeline().unary()
+                .pipeline()
+                .unary()
                 .changeAccess(new Command.ChangeAccess(List.of(bind), OptionalLong.empty()), Caller.ENSEMBLE, 500));
 
         client.send(set("/b"));
-        CompletableFuture<ServerResponse> call =
-                ensemble.cores.get(lagging).pipeline().unary().submitUnary(new Request.Write(set("/b"), null), ANN, TIMEOUT_MS);
+        CompletableFuture<ServerResponse> call = ensemble.cores
+                .get(lagging)
+                .pipeline()
+                .unary()
+                .submitUnary(new Request.Write(set("/b"), null), ANN, TIMEOUT_MS);
         ensemble.time.advance(100);
         ensemble.log.heal(ensemble.ids.get(lagging));
 
@@ -288,7 +292,8 @@ class DeniedWritesTest {
                 .repeat(
                         () -> {
                             var write = unary(Caller.ANONYMOUS, set("/b"));
-                            var kill = pipeline().unary()
+                            var kill = pipeline()
+                                    .unary()
                                     .killSession(other.credential.sessionId(), true, Caller.ANONYMOUS, TIMEOUT_MS);
                             assertThat(List.of(write, kill)).noneMatch(CompletableFuture::isCompletedExceptionally);
                         },
@@ -417,7 +422,10 @@ class DeniedWritesTest {
             SimNode node = ensemble.nodes().get(member);
             stream = kind == ClientKind.GROVE
                     ? node.core().pipeline().streams().connect(caller, node.clock(), this::drain, ResponseEncoder.NONE)
-                    : node.core().pipeline().streams().connectUnnumbered(caller, node.clock(), this::drain, ResponseEncoder.NONE);
+                    : node.core()
+                            .pipeline()
+                            .streams()
+                            .connectUnnumbered(caller, node.clock(), this::drain, ResponseEncoder.NONE);
             if (resumed == null) {
                 stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "client", Map.of()));
             } else {

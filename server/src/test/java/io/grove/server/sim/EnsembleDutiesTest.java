@@ -192,7 +192,8 @@ class EnsembleDutiesTest {
     private SessionId open() {
         ServerResponse opened = done(ensemble.cores
                 .get(1)
-                .pipeline().unary()
+                .pipeline()
+                .unary()
                 .openSession(new OpenSessionParams(10_000, "a client", Map.of()), Caller.ANONYMOUS, WAIT_MS));
         return ((Reply.SessionOpened) opened.reply()).sessionId();
     }
@@ -212,8 +213,11 @@ class EnsembleDutiesTest {
     }
 
     private void write(Caller caller, Command command) {
-        ServerResponse response =
-                done(ensemble.cores.get(0).pipeline().unary().submitUnary(new Request.Write(command, null), caller, WAIT_MS));
+        ServerResponse response = done(ensemble.cores
+                .get(0)
+                .pipeline()
+                .unary()
+                .submitUnary(new Request.Write(command, null), caller, WAIT_MS));
         assertThat(response.reply()).isInstanceOf(Reply.Written.class);
     }
 

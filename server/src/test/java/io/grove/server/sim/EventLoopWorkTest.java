@@ -33,8 +33,10 @@ class EventLoopWorkTest {
 
     private final SimMember member = new SimMember(
             new TestConfig().with(Settings.WRITES_IN_FLIGHT_MAX, 1).build());
-    private final SessionStream stream =
-            member.core().pipeline().streams().connectUnnumbered(Caller.ANONYMOUS, member.time(), () -> {}, ResponseEncoder.NONE);
+    private final SessionStream stream = member.core()
+            .pipeline()
+            .streams()
+            .connectUnnumbered(Caller.ANONYMOUS, member.time(), () -> {}, ResponseEncoder.NONE);
 
     @BeforeEach
     void open() {

@@ -271,7 +271,8 @@ class ExpiryBoundTest {
 
     private SessionStream connectZooKeeper() {
         return follower.core()
-                .pipeline().streams()
+                .pipeline()
+                .streams()
                 .connectUnnumbered(Caller.ANONYMOUS, ensemble.time, () -> {}, ResponseEncoder.NONE);
     }
 

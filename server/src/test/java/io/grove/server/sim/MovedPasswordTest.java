@@ -170,7 +170,8 @@ class MovedPasswordTest {
 
     private SessionStream connect(SimNode node) {
         return node.core()
-                .pipeline().streams()
+                .pipeline()
+                .streams()
                 .connectUnnumbered(Caller.ANONYMOUS, ensemble.time, () -> {}, ResponseEncoder.NONE);
     }
 

@@ -158,8 +158,12 @@ class NumberedWritesTest {
         for (int member = 1; member <= 2; member++) {
             for (int i = 0; i < writes.size(); i++) {
                 Request repeat = new Request.Write(writes.get(i), session, null, i + 1);
-                ServerResponse response = scene.done(
-                        scene.at(member).node().core().pipeline().unary().submitUnary(repeat, renewed, SimCalls.TIMEOUT_MS));
+                ServerResponse response = scene.done(scene.at(member)
+                        .node()
+                        .core()
+                        .pipeline()
+                        .unary()
+                        .submitUnary(repeat, renewed, SimCalls.TIMEOUT_MS));
                 assertThat(outcome(response)).as("%s", writes.get(i)).isEqualTo(outcome(firsts.get(i)));
             }
             scene.done(scene.at(0).heartbeat(session));

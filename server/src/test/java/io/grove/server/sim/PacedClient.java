@@ -40,7 +40,9 @@ final class PacedClient {
         this.time = time;
         stream = kind == ClientKind.GROVE
                 ? member.pipeline().streams().connect(Caller.ANONYMOUS, time, this::drain, ResponseEncoder.NONE)
-                : member.pipeline().streams().connectUnnumbered(Caller.ANONYMOUS, time, this::drain, ResponseEncoder.NONE);
+                : member.pipeline()
+                        .streams()
+                        .connectUnnumbered(Caller.ANONYMOUS, time, this::drain, ResponseEncoder.NONE);
         stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "client", Map.of()));
         time.advance(100);
         assertThat(end).isNull();

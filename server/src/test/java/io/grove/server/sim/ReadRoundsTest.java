@@ -178,7 +178,8 @@ class ReadRoundsTest {
     void readDoesNotSucceedOnceTheSessionsExpiryIsProposed(boolean atLeader) {
         SessionStream stream = node(atLeader)
                 .core()
-                .pipeline().streams()
+                .pipeline()
+                .streams()
                 .connect(Caller.ANONYMOUS, ensemble.time, () -> {}, ResponseEncoder.NONE);
         stream.open(new OpenSessionParams(1_000, "test", Map.of()));
         ensemble.time.advance(SOON_MS);

@@ -21,7 +21,8 @@ class RegressionsTest {
         ensemble.time.advance(2_000);
         SessionStream stream = ensemble.cores
                 .get(0)
-                .pipeline().streams()
+                .pipeline()
+                .streams()
                 .connect(Caller.ANONYMOUS, ensemble.time, () -> {}, ResponseEncoder.NONE);
         stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "test", Map.of()));
         ensemble.time.advance(5_000);

@@ -195,7 +195,8 @@ final class ResponseChecker {
         Reply.Rejection actual = (Reply.Rejection) reply;
         // The log lacks the metadata below level 3, and the text about an invalid ACL at every level.
         boolean isShort = sent.isResent
-                && (LevelTwo.appliesAt(ensemble.oracle.stateAt(sent.acknowledgedZxid).featureLevel())
+                && (LevelTwo.appliesAt(
+                                ensemble.oracle.stateAt(sent.acknowledgedZxid).featureLevel())
                         || actual.reason() == RejectionReason.INVALID_ACL);
         assertThat(errors)
                 .as("result of %s", write)

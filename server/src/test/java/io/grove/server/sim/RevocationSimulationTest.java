@@ -114,7 +114,11 @@ class RevocationSimulationTest {
 
     private void prepare() {
         ensemble.time.advance(1_000);
-        settle(ensemble.anyNode().core().pipeline().unary().raiseFeatureLevel(FeatureLevel.ACCESS, Caller.ENSEMBLE, 1_000));
+        settle(ensemble.anyNode()
+                .core()
+                .pipeline()
+                .unary()
+                .raiseFeatureLevel(FeatureLevel.ACCESS, Caller.ENSEMBLE, 1_000));
         settle(write(States.create(CLOSED.value(), null)));
         settle(write(new Command.SetAcl(SystemPaths.ZOOKEEPER, Acl.WORLD_READ, OptionalLong.empty())));
         settle(change(List.of(
@@ -129,7 +133,11 @@ class RevocationSimulationTest {
     }
 
     private CompletableFuture<ServerResponse> write(Command command) {
-        return ensemble.anyNode().core().pipeline().unary().submitUnary(new Request.Write(command, null), Caller.ENSEMBLE, 500);
+        return ensemble.anyNode()
+                .core()
+                .pipeline()
+                .unary()
+                .submitUnary(new Request.Write(command, null), Caller.ENSEMBLE, 500);
     }
 
     private CompletableFuture<ServerResponse> change(List<AccessEdit> edits) {
@@ -138,7 +146,8 @@ class RevocationSimulationTest {
 
     private static CompletableFuture<ServerResponse> change(SimNode node, List<AccessEdit> edits) {
         return node.core()
-                .pipeline().unary()
+                .pipeline()
+                .unary()
                 .changeAccess(new Command.ChangeAccess(edits, OptionalLong.empty()), Caller.ENSEMBLE, 500);
     }
 
@@ -233,7 +242,10 @@ class RevocationSimulationTest {
         Client(SimNode member, ZnodePath watched) {
             this.watched = watched;
             node = member.clock();
-            stream = member.core().pipeline().streams().connect(Caller.ANONYMOUS, node, this::drain, ResponseEncoder.NONE);
+            stream = member.core()
+                    .pipeline()
+                    .streams()
+                    .connect(Caller.ANONYMOUS, node, this::drain, ResponseEncoder.NONE);
             node.execute(() -> stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "ann", Map.of())));
         }
 

@@ -38,7 +38,10 @@ final class ScriptedClient {
         SimNode node = ensemble.nodes().get(member);
         stream = kind == ClientKind.GROVE
                 ? node.core().pipeline().streams().connect(caller, node.clock(), this::drain, ResponseEncoder.NONE)
-                : node.core().pipeline().streams().connectUnnumbered(caller, node.clock(), this::drain, ResponseEncoder.NONE);
+                : node.core()
+                        .pipeline()
+                        .streams()
+                        .connectUnnumbered(caller, node.clock(), this::drain, ResponseEncoder.NONE);
         if (resumed == null) {
             stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "client", Map.of()));
         } else {

@@ -60,8 +60,9 @@ class SessionEvictionTest {
     }
 
     private SessionStream open(int member, Identity user) {
-        SessionStream stream =
-                member(member).connectUnnumbered(atNewAddress(user), task -> {}, () -> {}, ResponseEncoder.NONE);
+        SessionStream stream = member(member)
+                .streams()
+                .connectUnnumbered(atNewAddress(user), task -> {}, () -> {}, ResponseEncoder.NONE);
         stream.open(PARAMS);
         return stream;
     }
@@ -78,7 +79,7 @@ class SessionEvictionTest {
     }
 
     private Reply openUnary(Caller caller) {
-        CompletableFuture<ServerResponse> call = member(0).openSession(PARAMS, caller, 500);
+        CompletableFuture<ServerResponse> call = member(0).unary().openSession(PARAMS, caller, 500);
         ensemble.time.advance(100);
         return call.getNow(null).reply();
     }
@@ -202,7 +203,7 @@ class SessionEvictionTest {
         member(1).followConnectionReserve(reserve);
 
         SessionStream stream =
-                member(1).connectUnnumbered(atNewAddress(ANN), task -> {}, () -> {}, ResponseEncoder.NONE);
+                member(1).streams().connectUnnumbered(atNewAddress(ANN), task -> {}, () -> {}, ResponseEncoder.NONE);
         stream.attach(new Credential(opened.sessionId(), opened.secret()), 0);
         ensemble.time.advance(200);
 

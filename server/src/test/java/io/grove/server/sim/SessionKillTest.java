@@ -34,8 +34,9 @@ class SessionKillTest {
     void openASession() {
         ensemble.time.advance(2_000);
         reply(pipeline().unary().raiseFeatureLevel(FeatureLevel.ACCESS, Caller.ENSEMBLE, 1_000));
-        Reply.SessionOpened opened = (Reply.SessionOpened)
-                reply(pipeline().unary().openSession(new OpenSessionParams(TIMEOUT_MS, "", Map.of()), Caller.ANONYMOUS, 1_000));
+        Reply.SessionOpened opened = (Reply.SessionOpened) reply(pipeline()
+                .unary()
+                .openSession(new OpenSessionParams(TIMEOUT_MS, "", Map.of()), Caller.ANONYMOUS, 1_000));
         session = new Credential(opened.sessionId(), opened.secret());
     }
 
@@ -84,7 +85,8 @@ class SessionKillTest {
         kill(false);
 
         Credential guessed = new Credential(session.sessionId(), new byte[16]);
-        assertRejected(reply(pipeline().unary().closeSession(guessed, Caller.ANONYMOUS, 1_000)), RejectionReason.WRONG_SECRET);
+        assertRejected(
+                reply(pipeline().unary().closeSession(guessed, Caller.ANONYMOUS, 1_000)), RejectionReason.WRONG_SECRET);
         assertThat(isLocked()).isTrue();
         reply(pipeline().unary().closeSession(session, Caller.ANONYMOUS, 1_000));
         assertThat(isLocked()).isFalse();

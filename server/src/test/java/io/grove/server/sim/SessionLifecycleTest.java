@@ -180,7 +180,8 @@ class SessionLifecycleTest {
         MemberCore member = ensemble.cores.get(0);
         // Ten at a time, so that some sessions are not yet applied when the next is checked.
         for (int i = 0; i < 3 * SimEnsemble.SESSIONS_MAX; i++) {
-            var _ = member.pipeline().unary()
+            var _ = member.pipeline()
+                    .unary()
                     .openSession(new OpenSessionParams(TIMEOUT_MS, "", Map.of()), Caller.ANONYMOUS, 500);
             ensemble.time.advance(i % 10 == 0 ? 10 : 0);
         }
@@ -195,7 +196,8 @@ class SessionLifecycleTest {
         ensemble.time.advance(500);
         assertThat(ensemble.oracle.state().sessions().clientCount()).isEqualTo(SimEnsemble.SESSIONS_MAX);
 
-        ServerResponse rejected = member.pipeline().unary()
+        ServerResponse rejected = member.pipeline()
+                .unary()
                 .openSession(new OpenSessionParams(TIMEOUT_MS, "", Map.of()), Caller.ANONYMOUS, 500)
                 .join();
         stream.open(new OpenSessionParams(TIMEOUT_MS, "", Map.of()));

@@ -107,7 +107,7 @@ class SharedResourcesTest {
 
         before = ensemble.oracle.zxid();
         List<CompletableFuture<ServerResponse>> calls = IntStream.range(0, 20)
-                .mapToObj(i -> member.submitUnary(set, OWNER, 1_000))
+                .mapToObj(i -> member.unary().submitUnary(set, OWNER, 1_000))
                 .toList();
         ensemble.time.advance(500);
 
@@ -151,7 +151,8 @@ class SharedResourcesTest {
         assertThat(((Reply.Rejection) last).metadata()).containsEntry(Reply.Rejection.LIMITED_BY, "sessions");
         assertThat(open(small, Map.of("pod", "billing-7"))).isInstanceOf(Reply.SessionOpened.class);
         Request create = new Request.Write(States.create("/other", new byte[100]), null);
-        CompletableFuture<ServerResponse> created = small.core().pipeline().unary().submitUnary(create, OWNER, 1_000);
+        CompletableFuture<ServerResponse> created =
+                small.core().pipeline().unary().submitUnary(create, OWNER, 1_000);
         small.time().advance(50);
         assertThat(created.join().isRejected()).isFalse();
     }
@@ -178,8 +179,10 @@ class SharedResourcesTest {
     }
 
     private static Reply open(SimMember small, Map<String, String> labels) {
-        CompletableFuture<ServerResponse> response =
-                small.core().pipeline().unary().openSession(new OpenSessionParams(60_000, "", labels), Caller.ANONYMOUS, 1_000);
+        CompletableFuture<ServerResponse> response = small.core()
+                .pipeline()
+                .unary()
+                .openSession(new OpenSessionParams(60_000, "", labels), Caller.ANONYMOUS, 1_000);
         small.time().advance(20);
         return response.join().reply();
     }
@@ -195,7 +198,7 @@ class SharedResourcesTest {
     }
 
     private SessionStream connect(Caller caller) {
-        return member.connect(caller, ensemble.nodes().get(0).clock(), () -> {}, ResponseEncoder.NONE);
+        return member.streams().connect(caller, ensemble.nodes().get(0).clock(), () -> {}, ResponseEncoder.NONE);
     }
 
     private final class Client {

@@ -27,11 +27,16 @@ final class SimTenants {
     SimTenants(SimEnsemble ensemble) {
         this.ensemble = ensemble;
         ensemble.time.advance(1_000);
-        settle(ensemble.anyNode().core().pipeline().unary().raiseFeatureLevel(FeatureLevel.ACCESS, Caller.ENSEMBLE, 500));
+        settle(ensemble.anyNode()
+                .core()
+                .pipeline()
+                .unary()
+                .raiseFeatureLevel(FeatureLevel.ACCESS, Caller.ENSEMBLE, 500));
         Command restrict = new Command.SetAcl(SystemPaths.ZOOKEEPER, Acl.WORLD_READ, OptionalLong.empty());
         settle(ensemble.anyNode()
                 .core()
-                .pipeline().unary()
+                .pipeline()
+                .unary()
                 .submitUnary(new Request.Write(restrict, null), Caller.ENSEMBLE, 500));
     }
 
@@ -60,7 +65,8 @@ final class SimTenants {
 
     private static CompletableFuture<ServerResponse> change(SimNode node, List<AccessEdit> edits) {
         return node.core()
-                .pipeline().unary()
+                .pipeline()
+                .unary()
                 .changeAccess(new Command.ChangeAccess(edits, OptionalLong.empty()), Caller.ENSEMBLE, 500);
     }
 

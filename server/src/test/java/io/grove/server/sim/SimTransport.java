@@ -47,7 +47,8 @@ final class SimTransport {
         this.listener = listener;
         this.up = new Wire(ensemble.time, ensemble.random, 3);
         this.down = new Wire(ensemble.time, ensemble.random, 3);
-        this.stream = node.core().pipeline().streams().connect(Caller.ANONYMOUS, clock, this::drain, ResponseEncoder.NONE);
+        this.stream =
+                node.core().pipeline().streams().connect(Caller.ANONYMOUS, clock, this::drain, ResponseEncoder.NONE);
         node.whenCrashed(() -> down.send(this::crashed));
     }
 

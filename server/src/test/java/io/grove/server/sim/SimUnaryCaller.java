@@ -87,12 +87,14 @@ final class SimUnaryCaller {
     private void write(int call) {
         byte[] data = Integer.toString(call).getBytes(StandardCharsets.US_ASCII);
         Command create = new Command.Create("/n-", data, CreateMode.PERSISTENT_SEQUENTIAL, SessionId.NONE);
-        call(pipeline -> pipeline.unary().submitUnary(new Request.Write(create, null), Caller.ANONYMOUS, WAIT_MS), response -> {
-            replies.put(call, response.reply());
-            if (response.reply() instanceof Reply.Written) {
-                ensemble.acknowledgedZxid = Math.max(ensemble.acknowledgedZxid, response.writeZxid());
-            }
-        });
+        call(
+                pipeline -> pipeline.unary().submitUnary(new Request.Write(create, null), Caller.ANONYMOUS, WAIT_MS),
+                response -> {
+                    replies.put(call, response.reply());
+                    if (response.reply() instanceof Reply.Written) {
+                        ensemble.acknowledgedZxid = Math.max(ensemble.acknowledgedZxid, response.writeZxid());
+                    }
+                });
     }
 
     /** An administrator closes a session. */
@@ -119,7 +121,8 @@ final class SimUnaryCaller {
         long acknowledgedZxid = ensemble.acknowledgedZxid;
         Request read = new Request.Read(new Query.Exists(ZnodePath.ROOT), new ReadOptions(Consistency.LINEARIZABLE, 0));
         call(
-                pipeline -> pipeline.unary().submitUnary(ensemble.oracle.sabotage.asked(read), Caller.ANONYMOUS, WAIT_MS),
+                pipeline ->
+                        pipeline.unary().submitUnary(ensemble.oracle.sabotage.asked(read), Caller.ANONYMOUS, WAIT_MS),
                 response -> {
                     if (!response.isRejected()) {
                         assertThat(response.zxid()).as("LINEARIZABLE_READ").isGreaterThanOrEqualTo(acknowledgedZxid);

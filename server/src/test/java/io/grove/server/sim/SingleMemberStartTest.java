@@ -18,8 +18,10 @@ class SingleMemberStartTest {
     void aClientWaitsUntilTheOnlyMemberLeads() {
         member.stepDown();
         member.time().advance(1);
-        SessionStream stream =
-                member.core().pipeline().streams().connect(Caller.ANONYMOUS, member.time(), () -> {}, ResponseEncoder.NONE);
+        SessionStream stream = member.core()
+                .pipeline()
+                .streams()
+                .connect(Caller.ANONYMOUS, member.time(), () -> {}, ResponseEncoder.NONE);
 
         stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "early", Map.of()));
         assertThat(stream.outbox().poll()).isNull();

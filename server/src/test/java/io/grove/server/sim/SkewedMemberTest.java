@@ -73,8 +73,10 @@ class SkewedMemberTest implements TokenVerifier {
     }
 
     private SessionStream opened(Proof proof) {
-        SessionStream stream =
-                member.core().pipeline().streams().connect(Caller.ANONYMOUS, member.time(), () -> {}, ResponseEncoder.NONE);
+        SessionStream stream = member.core()
+                .pipeline()
+                .streams()
+                .connect(Caller.ANONYMOUS, member.time(), () -> {}, ResponseEncoder.NONE);
         stream.expireWith(proof);
         stream.open(new OpenSessionParams(30_000, "client", Map.of()));
         member.time().advance(100);

@@ -45,8 +45,8 @@ class StaleMemberTest {
     private static final long SOON_MS = 300;
     private static final long CONTACT_LOST_MS = 6_000;
 
-    private final SimEnsemble ensemble =
-            SimEnsemble.withDefaultTiming(1, FeatureLevel.FIRST, config -> config.with(Settings.AUTHENTICATION_REQUIRED, true));
+    private final SimEnsemble ensemble = SimEnsemble.withDefaultTiming(
+            1, FeatureLevel.FIRST, config -> config.with(Settings.AUTHENTICATION_REQUIRED, true));
     private RequestPipeline leader;
     private SimNode stale;
 
@@ -100,7 +100,8 @@ class StaleMemberTest {
         bind(Workload.ANN.identities().get(0));
 
         WatchStream stream = stale.core()
-                .pipeline().streams()
+                .pipeline()
+                .streams()
                 .watch(
                         new Watch(1, CLOSED, WatchMode.PERSISTENT),
                         OptionalLong.empty(),
@@ -139,7 +140,10 @@ class StaleMemberTest {
 
     private WatchStream watchRoot() {
         Watch watch = new Watch(1, ZnodePath.ROOT, WatchMode.PERSISTENT);
-        return stale.core().pipeline().streams().watch(watch, OptionalLong.empty(), Workload.ANN, ensemble.time, () -> {});
+        return stale.core()
+                .pipeline()
+                .streams()
+                .watch(watch, OptionalLong.empty(), Workload.ANN, ensemble.time, () -> {});
     }
 
     @Test
@@ -193,7 +197,8 @@ class StaleMemberTest {
     }
 
     private SessionStream openAtStale(Caller caller) {
-        SessionStream stream = stale.core().pipeline().streams().connect(caller, ensemble.time, () -> {}, ResponseEncoder.NONE);
+        SessionStream stream =
+                stale.core().pipeline().streams().connect(caller, ensemble.time, () -> {}, ResponseEncoder.NONE);
         stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "test", Map.of()));
         ensemble.time.advance(SOON_MS);
         assertThat(stream.outbox().poll()).isInstanceOf(OutboundFrame.Opened.class);
@@ -212,7 +217,8 @@ class StaleMemberTest {
         closePath();
         stale.restart();
 
-        CompletableFuture<ServerResponse> synced = stale.core().pipeline().unary().awaitNewestPolicy(Caller.ANONYMOUS, 2_000);
+        CompletableFuture<ServerResponse> synced =
+                stale.core().pipeline().unary().awaitNewestPolicy(Caller.ANONYMOUS, 2_000);
         long zxid = ensemble.oracle.zxid();
         catchUp();
 
@@ -263,7 +269,7 @@ class StaleMemberTest {
     }
 
     private void closePath() {
-        succeed(leader.raiseFeatureLevel(FeatureLevel.ACCESS, Caller.ENSEMBLE, 1_000));
+        succeed(leader.unary().raiseFeatureLevel(FeatureLevel.ACCESS, Caller.ENSEMBLE, 1_000));
         write(States.create(CLOSED.value(), null));
         write(new Command.SetAcl(SystemPaths.ZOOKEEPER, Acl.WORLD_READ, OptionalLong.empty()));
         change(
@@ -277,12 +283,12 @@ class StaleMemberTest {
     }
 
     private void change(AccessEdit... edits) {
-        succeed(leader.changeAccess(
-                new Command.ChangeAccess(List.of(edits), OptionalLong.empty()), Caller.ENSEMBLE, 1_000));
+        succeed(leader.unary()
+                .changeAccess(new Command.ChangeAccess(List.of(edits), OptionalLong.empty()), Caller.ENSEMBLE, 1_000));
     }
 
     private void write(Command command) {
-        succeed(leader.submitUnary(new Request.Write(command, null), Caller.ENSEMBLE, 1_000));
+        succeed(leader.unary().submitUnary(new Request.Write(command, null), Caller.ENSEMBLE, 1_000));
     }
 
     private void succeed(CompletableFuture<ServerResponse> call) {

@@ -229,7 +229,8 @@ class StoredResultsTest {
 
     private Credential open(Caller caller) {
         OpenSessionParams params = new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "test", Map.of());
-        Reply.SessionOpened opened = (Reply.SessionOpened) done(pipeline().unary().openSession(params, caller, 1_000));
+        Reply.SessionOpened opened =
+                (Reply.SessionOpened) done(pipeline().unary().openSession(params, caller, 1_000));
         return new Credential(opened.sessionId(), opened.secret());
     }
 

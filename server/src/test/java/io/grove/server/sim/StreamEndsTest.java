@@ -169,7 +169,8 @@ class StreamEndsTest {
         SimEnsemble fresh = new SimEnsemble(2, 100);
         for (int i = 0; i < 100; i++) {
             for (MemberCore member : fresh.cores) {
-                var _ = member.pipeline().unary()
+                var _ = member.pipeline()
+                        .unary()
                         .openSession(new OpenSessionParams(TIMEOUT_MS, "test", Map.of()), Caller.ANONYMOUS, 5_000);
             }
             fresh.time.advance(1);

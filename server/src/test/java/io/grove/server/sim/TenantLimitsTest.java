@@ -300,7 +300,8 @@ class TenantLimitsTest {
                         ? List.<AccessEdit>of(
                                 new AccessEdit.AddRole("a.x"), new AccessEdit.Bind("a.x", Identity.ANYONE))
                         : List.<AccessEdit>of(new AccessEdit.RemoveRole("a.x")))
-                .map(edits -> pipeline.unary().changeAccess(new Command.ChangeAccess(edits, OptionalLong.empty()), ANN, 1_000))
+                .map(edits -> pipeline.unary()
+                        .changeAccess(new Command.ChangeAccess(edits, OptionalLong.empty()), ANN, 1_000))
                 .toList();
         ensemble.time.advance(500);
 

@@ -131,7 +131,8 @@ class UnaryCallsTest {
 
         Reply.SessionOpened opened = (Reply.SessionOpened) done(ensemble.cores
                         .get(1)
-                        .pipeline().unary()
+                        .pipeline()
+                        .unary()
                         .openSession(new OpenSessionParams(99_999, "test", Map.of()), Caller.ANONYMOUS, WAIT_MS))
                 .reply();
         assertThat(opened.timeoutMs()).isEqualTo(SimEnsemble.SESSION_TIMEOUT_MS);
@@ -157,7 +158,8 @@ class UnaryCallsTest {
     void aSessionThatIsKeptAliveByCallsLivesAndThenExpires() {
         Reply.SessionOpened opened = (Reply.SessionOpened) done(ensemble.cores
                         .get(0)
-                        .pipeline().unary()
+                        .pipeline()
+                        .unary()
                         .openSession(new OpenSessionParams(10, "test", Map.of()), Caller.ANONYMOUS, WAIT_MS))
                 .reply();
         Credential credential = new Credential(opened.sessionId(), opened.secret());

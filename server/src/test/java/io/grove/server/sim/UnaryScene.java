@@ -36,7 +36,8 @@ final class UnaryScene {
     }
 
     UnaryScene(int featureLevel) {
-        ensemble = SimEnsemble.withDefaultTiming(1, featureLevel, config -> config.with(Settings.SESSION_EPHEMERALS_MAX, 100));
+        ensemble = SimEnsemble.withDefaultTiming(
+                1, featureLevel, config -> config.with(Settings.SESSION_EPHEMERALS_MAX, 100));
         ensemble.time.advance(2_000);
         nodes = ensemble.nodes().stream()
                 .sorted(Comparator.comparing(node -> !ensemble.leads(node)))

@@ -37,8 +37,8 @@ class WaitingPasswordTest {
 
     @Test
     void requestsBehindTheRightPasswordRunInOrderAfterTheDelay() {
-        SessionStream stream =
-                opened(member.core().pipeline().streams().connect(CLIENT, member.time(), () -> {}, ResponseEncoder.NONE));
+        SessionStream stream = opened(
+                member.core().pipeline().streams().connect(CLIENT, member.time(), () -> {}, ResponseEncoder.NONE));
 
         stream.submit(1, 0, password("super:admin"));
         stream.submit(2, 0, new Request.WhoAmI());
@@ -55,8 +55,8 @@ class WaitingPasswordTest {
 
     @Test
     void largeAndOversizedRequestsBehindAPasswordGetTheirResponses() {
-        SessionStream stream =
-                opened(member.core().pipeline().streams().connect(CLIENT, member.time(), () -> {}, ResponseEncoder.NONE));
+        SessionStream stream = opened(
+                member.core().pipeline().streams().connect(CLIENT, member.time(), () -> {}, ResponseEncoder.NONE));
 
         stream.submit(1, 0, password("super:admin"));
         stream.submit(
@@ -70,8 +70,8 @@ class WaitingPasswordTest {
 
     @Test
     void aWrongPasswordEndsTheStreamAtTheSameTimeAndNothingBehindItIsDone() {
-        SessionStream stream =
-                opened(member.core().pipeline().streams().connect(CLIENT, member.time(), () -> {}, ResponseEncoder.NONE));
+        SessionStream stream = opened(
+                member.core().pipeline().streams().connect(CLIENT, member.time(), () -> {}, ResponseEncoder.NONE));
 
         stream.submit(1, 0, password("super:guess"));
         stream.submit(2, 1, new Request.Write(States.create("/a", null), null));
@@ -84,8 +84,10 @@ class WaitingPasswordTest {
 
     @Test
     void zooKeeperClientIsThrottledDuringTheDelay() {
-        SessionStream stream = opened(
-                member.core().pipeline().streams().connectUnnumbered(CLIENT, member.time(), () -> {}, ResponseEncoder.NONE));
+        SessionStream stream = opened(member.core()
+                .pipeline()
+                .streams()
+                .connectUnnumbered(CLIENT, member.time(), () -> {}, ResponseEncoder.NONE));
 
         assertThat(stream.submit(1, 0, password("super:admin"))).isNull();
         assertThat(stream.submit(2, 0, new Request.WhoAmI())).isNotNull();
@@ -96,8 +98,8 @@ class WaitingPasswordTest {
 
     @Test
     void heartbeatsDuringTheDelayGetResponsesWithoutAZxid() {
-        SessionStream stream =
-                opened(member.core().pipeline().streams().connect(CLIENT, member.time(), () -> {}, ResponseEncoder.NONE));
+        SessionStream stream = opened(
+                member.core().pipeline().streams().connect(CLIENT, member.time(), () -> {}, ResponseEncoder.NONE));
         slowDown(65);
         stream.submit(1, 0, password("super:admin"));
 
@@ -116,8 +118,10 @@ class WaitingPasswordTest {
 
     @Test
     void theSessionOfAThrottledClientOutlivesTheWait() {
-        SessionStream stream = opened(
-                member.core().pipeline().streams().connectUnnumbered(CLIENT, member.time(), () -> {}, ResponseEncoder.NONE));
+        SessionStream stream = opened(member.core()
+                .pipeline()
+                .streams()
+                .connectUnnumbered(CLIENT, member.time(), () -> {}, ResponseEncoder.NONE));
         slowDown(65);
         stream.submit(1, 0, password("super:admin"));
 

@@ -75,8 +75,10 @@ class WatchLimitsTest {
     }
 
     private static SessionStream opened(SimMember member) {
-        SessionStream stream =
-                member.core().pipeline().streams().connect(Caller.ANONYMOUS, member.time(), () -> {}, ResponseEncoder.NONE);
+        SessionStream stream = member.core()
+                .pipeline()
+                .streams()
+                .connect(Caller.ANONYMOUS, member.time(), () -> {}, ResponseEncoder.NONE);
         stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "test", Map.of()));
         member.time().advance(50);
         assertThat(stream.outbox().poll()).isInstanceOf(OutboundFrame.Opened.class);

@@ -315,7 +315,8 @@ class ZooKeeperReplayTest {
 
     private SessionStream open() {
         SessionStream stream = member.core()
-                .pipeline().streams()
+                .pipeline()
+                .streams()
                 .connectUnnumbered(Caller.ANONYMOUS, member.time(), () -> {}, ResponseEncoder.NONE);
         stream.open(new OpenSessionParams(30_000, "test", Map.of()));
         member.time().advance(50);

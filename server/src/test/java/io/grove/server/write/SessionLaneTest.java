@@ -89,7 +89,8 @@ class SessionLaneTest {
     }
 
     private void write(long number) {
-        lane.write(MachineState.EMPTY, number, Caller.ANONYMOUS, new Command.Barrier(), WriteOrigin.NONE, applied -> {});
+        lane.write(
+                MachineState.EMPTY, number, Caller.ANONYMOUS, new Command.Barrier(), WriteOrigin.NONE, applied -> {});
     }
 
     private Forwarder toAnotherMember() {
@@ -118,7 +119,8 @@ class SessionLaneTest {
                 time,
                 time,
                 new ProposalBatcher.Limits(1, 1, Integer.MAX_VALUE));
-        Forwarder forwarder = new Forwarder(new MemberId("m1"), batcher, peers, () -> {}, () -> false, () -> FeatureLevel.KNOWN);
+        Forwarder forwarder =
+                new Forwarder(new MemberId("m1"), batcher, peers, () -> {}, () -> false, () -> FeatureLevel.KNOWN);
         forwarder.leadershipChanged(new Leadership(1, Optional.of(new MemberId("m2")), false));
         return forwarder;
     }

@@ -21,8 +21,9 @@ public final class PathSyntax {
                 checkName(path, start, i);
                 start = i + 1;
             } else if (isForbidden(path.charAt(i))) {
-                throw new IllegalArgumentException(
-                        String.format("path has the forbidden character U+%04X after '%s'", path.codePointAt(i), path.substring(0, i)));
+                throw new IllegalArgumentException(String.format(
+                        "path has the forbidden character U+%04X after '%s'",
+                        path.codePointAt(i), path.substring(0, i)));
             }
         }
     }

@@ -46,7 +46,8 @@ public record DirectoryBackup(Path directory, boolean isIncomplete, Output outpu
         if (content.damage().isPresent() && !isIncomplete) {
             return refused(
                     "DAMAGED",
-                    content.damage().get() + ". The data before it can be read: " + content.state().tree().znodeCount()
+                    content.damage().get() + ". The data before it can be read: "
+                            + content.state().tree().znodeCount()
                             + " znodes, up to zxid " + content.state().zxid() + " of " + time(content)
                             + ". Look for a better copy first; --incomplete writes this one");
         }

@@ -11,7 +11,6 @@ import io.grove.history.Replay;
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
 import io.grove.server.audit.ChangeRecords;
-import io.grove.server.entrances.Client;
 import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
 import io.grove.tree.Znode;

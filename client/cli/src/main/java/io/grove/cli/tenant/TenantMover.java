@@ -53,7 +53,8 @@ public final class TenantMover {
      * @param omissions receives a sentence for each of these roles and users, before anything changes
      * @param consent whether the operator accepts that the destination's roles gain access to the tenant
      */
-    public record Options(boolean isDryRun, boolean mayLeaveBehind, Consumer<String> omissions, Exposure.Consent consent) {}
+    public record Options(
+            boolean isDryRun, boolean mayLeaveBehind, Consumer<String> omissions, Exposure.Consent consent) {}
 
     /**
      * The backup of a tenant.

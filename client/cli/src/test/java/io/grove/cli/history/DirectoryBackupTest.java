@@ -67,7 +67,8 @@ class DirectoryBackupTest {
     void needsNoEnsemble() {
         int exitCode = GroveCli.commandLine()
                 .setErr(new PrintWriter(err))
-                .execute("backup", directory.resolve("copy").toString(), "--data=" + directory, "--servers=127.0.0.1:1");
+                .execute(
+                        "backup", directory.resolve("copy").toString(), "--data=" + directory, "--servers=127.0.0.1:1");
 
         assertThat(exitCode).isEqualTo(GroveCli.USAGE);
         assertThat(err.toString()).contains("--servers cannot be combined with it");

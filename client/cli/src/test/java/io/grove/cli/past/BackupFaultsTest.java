@@ -192,8 +192,8 @@ class BackupFaultsTest {
         private Optional<String> restore(Moment moment) {
             PastPoint point = new PastPoint(moment.zxid(), moment.timeMs());
             try {
-                return Optional.of(ReplayedBackups
-                        .ofFiles(directory.getParent(), new ReplayedBackups.Wanted(point, 0, remark -> {}))
+                return Optional.of(ReplayedBackups.ofFiles(
+                                directory.getParent(), new ReplayedBackups.Wanted(point, 0, remark -> {}))
                         .digest());
             } catch (PastException rejected) {
                 return Optional.empty();

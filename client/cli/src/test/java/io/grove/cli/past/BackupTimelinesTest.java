@@ -121,8 +121,7 @@ class BackupTimelinesTest {
 
     private static long newest(Path directory) {
         ReplayedBackups.Wanted wanted = new ReplayedBackups.Wanted(PastPoint.LATEST, 0, remark -> {});
-        return Long.parseUnsignedLong(
-                ReplayedBackups.ofFiles(directory, wanted).digest(), 16);
+        return Long.parseUnsignedLong(ReplayedBackups.ofFiles(directory, wanted).digest(), 16);
     }
 
     @ParameterizedTest
@@ -193,8 +192,7 @@ class BackupTimelinesTest {
     }
 
     private long zxidAt(PastPoint point) {
-        return ReplayedBackups
-                .ofFiles(root, new ReplayedBackups.Wanted(point, 0, remark -> {}))
+        return ReplayedBackups.ofFiles(root, new ReplayedBackups.Wanted(point, 0, remark -> {}))
                 .zxid();
     }
 

@@ -76,8 +76,8 @@ public record StreamEnd(GroveException error, String cluster, boolean isBreak) {
         }
         if (status.getCode() == Status.Code.UNIMPLEMENTED) {
             String message = NetworkFailure.explainUnimplemented(Status.trailersFromThrowable(failure));
-            GroveException.Facts facts =
-                    GroveException.Facts.of(Map.of("grpc_status", status.getCode().name()));
+            GroveException.Facts facts = GroveException.Facts.of(
+                    Map.of("grpc_status", status.getCode().name()));
             return new StreamEnd(new GroveException(Reason.UNIMPLEMENTED, message, facts), "", true);
         }
         Reason reason = switch (status.getCode()) {

@@ -27,8 +27,8 @@ class StreamEndTest {
         Metadata trailers = new Metadata();
         trailers.put(PeerPortAdvice.CLIENT_ADDRESS, "m1:4101");
 
-        StreamEnd end = StreamEnd.of(Status.UNIMPLEMENTED.asRuntimeException(trailers))
-                .at(MemberAddress.parse("m1:4102"));
+        StreamEnd end =
+                StreamEnd.of(Status.UNIMPLEMENTED.asRuntimeException(trailers)).at(MemberAddress.parse("m1:4102"));
 
         assertThat(end.error()).hasMessage("member m1:4102 gave no valid answer: " + advice);
         assertThat(end.error().metadata()).containsEntry("grpc_status", "UNIMPLEMENTED");

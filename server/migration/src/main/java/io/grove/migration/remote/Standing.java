@@ -187,16 +187,21 @@ public final class Standing {
             return toStop(
                     STOP_REST + (voters.mayCommitWithout(stopped()) ? "" : ": it can no longer write"), running());
         }
-        return Instruction.toLeaveRunning(Instruction.Kind.OBSTACLE_IN_OUTAGE, "do not stop the rest of ZooKeeper: "
-                + (unknown().isEmpty()
-                        ? "the leader stepped down before it answered"
-                        : "the servers " + unknown() + " were not seen to stop (see --stopped)")
-                + ". Start the other servers again");
+        return Instruction.toLeaveRunning(
+                Instruction.Kind.OBSTACLE_IN_OUTAGE,
+                "do not stop the rest of ZooKeeper: "
+                        + (unknown().isEmpty()
+                                ? "the leader stepped down before it answered"
+                                : "the servers " + unknown() + " were not seen to stop (see --stopped)")
+                        + ". Start the other servers again");
     }
 
     private Instruction toStop(String text, List<Voters.Server> servers) {
         return new Instruction(
-                Instruction.Kind.STOP, text, servers, servers.subList(0, Math.max(0, running().size() - quorumSize())));
+                Instruction.Kind.STOP,
+                text,
+                servers,
+                servers.subList(0, Math.max(0, running().size() - quorumSize())));
     }
 
     private List<Voters.Server> running() {

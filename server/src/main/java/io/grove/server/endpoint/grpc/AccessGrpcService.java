@@ -65,8 +65,8 @@ final class AccessGrpcService extends AccessServiceGrpc.AccessServiceImplBase {
         calls.run(
                 Operation.CHANGE_ACCESS,
                 observer,
-                timeoutMs -> pipeline.unary().changeAccess(
-                        AccessMapping.change(request, ticker.wallMillis()), Callers.current(), timeoutMs),
+                timeoutMs -> pipeline.unary()
+                        .changeAccess(AccessMapping.change(request, ticker.wallMillis()), Callers.current(), timeoutMs),
                 response -> ChangeAccessResponse.newBuilder()
                         .setHeader(headers.of(response))
                         .setVersion(response.writeZxid())

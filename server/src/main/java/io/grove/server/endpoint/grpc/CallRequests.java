@@ -27,7 +27,8 @@ record CallRequests(MemberCore core, Load load, Ticker ticker) {
     /** Records a request, and submits it to the pipeline. */
     CompletableFuture<ServerResponse> submit(Operation operation, Request request, long timeoutMs) {
         record(operation, request);
-        return core.pipeline().unary()
+        return core.pipeline()
+                .unary()
                 .submitUnary(request, Callers.current(), Callers.connection(), Departures.current(), timeoutMs);
     }
 

@@ -117,7 +117,8 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
         calls.run(
                 Operation.FINISH_UPGRADE,
                 observer,
-                timeoutMs -> services.core().pipeline().unary().raiseFeatureLevel(requested, Callers.current(), timeoutMs),
+                timeoutMs ->
+                        services.core().pipeline().unary().raiseFeatureLevel(requested, Callers.current(), timeoutMs),
                 reply -> {
                     FinishUpgradeResponse.Builder response = FinishUpgradeResponse.newBuilder()
                             .setHeader(headers.of(reply))
@@ -360,7 +361,8 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                 () -> {
                     ChangeOrder asked = order.get();
                     Caller caller = Callers.current();
-                    return calls.step(timeoutMs -> services.core().pipeline().unary().awaitNewestPolicy(caller, timeoutMs))
+                    return calls.step(timeoutMs ->
+                                    services.core().pipeline().unary().awaitNewestPolicy(caller, timeoutMs))
                             .thenCompose(synced -> {
                                 require(caller, Duty.MEMBERS, operation, "changing members");
                                 return past.allow(services.core().state(), caller, "changing members");

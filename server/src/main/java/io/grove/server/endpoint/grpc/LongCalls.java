@@ -122,7 +122,8 @@ final class LongCalls {
         Request.Read check = new Request.Read(
                 new Query.CheckDuty(duty, null),
                 new ReadOptions(isStale ? Consistency.STALE : Consistency.LINEARIZABLE, 0));
-        return pipeline.unary().submitUnary(check, caller, timeoutMs)
+        return pipeline.unary()
+                .submitUnary(check, caller, timeoutMs)
                 .thenCompose(checked -> isStale || checked.isRejected()
                         ? CompletableFuture.completedFuture(checked)
                         : pipeline.unary().markTime(timeoutMs).thenApply(marked -> checked));

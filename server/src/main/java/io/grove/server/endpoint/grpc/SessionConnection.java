@@ -50,13 +50,15 @@ final class SessionConnection implements StreamObserver<ConnectRequest> {
             ServerCallStreamObserver<ConnectResponse> call) {
         core = services.core();
         spans = services.spans();
-        times = new StreamTimes(services.meters(), services.ticker(), new StreamAudit(services.audit(), Callers.current()));
+        times = new StreamTimes(
+                services.meters(), services.ticker(), new StreamAudit(services.audit(), Callers.current()));
         members = new MemberAddresses(services.members()::membership, new Zones(services));
         SessionDrain drain = new SessionDrain(services.config(), headers, members, call, times);
         SerialDrain serial = new SerialDrain(executor, drain::drain);
         // serial::request only hands a task to the executor, so the pipeline may call it under the state lock.
         stream = services.core()
-                .pipeline().streams()
+                .pipeline()
+                .streams()
                 .connect(Callers.current(), Runnable::run, serial::request, SessionDrain::encode);
         drain.connectTo(stream, serial::request);
         serial.follow(services.core()::state, stream.outbox());

@@ -81,7 +81,8 @@ final class SessionGrpcService extends SessionServiceGrpc.SessionServiceImplBase
                 Operation.OPEN_SESSION,
                 observer,
                 timeoutMs -> services.core()
-                        .pipeline().unary()
+                        .pipeline()
+                        .unary()
                         .openSession(
                                 new OpenSessionParams(
                                         FieldMapping.timeoutMs(request.hasTimeout(), request.getTimeout()),
@@ -112,7 +113,8 @@ final class SessionGrpcService extends SessionServiceGrpc.SessionServiceImplBase
                 Operation.LIST_SESSIONS,
                 observer,
                 timeoutMs -> services.core()
-                        .pipeline().unary()
+                        .pipeline()
+                        .unary()
                         .submitUnary(ReadMapping.UNARY.listSessions(request), Callers.current(), timeoutMs),
                 response -> SessionMapping.sessions((Reply.Sessions) response.reply(), services.core()::connectionsHere)
                         .setHeader(headers.ofRead(request.getRead(), response))
@@ -125,7 +127,8 @@ final class SessionGrpcService extends SessionServiceGrpc.SessionServiceImplBase
                 Operation.KILL_SESSION,
                 observer,
                 timeoutMs -> services.core()
-                        .pipeline().unary()
+                        .pipeline()
+                        .unary()
                         .killSession(
                                 SessionMapping.sessionId(request.getSessionId()),
                                 request.getNow(),
@@ -163,7 +166,8 @@ final class SessionGrpcService extends SessionServiceGrpc.SessionServiceImplBase
                 Operation.KEEP_ALIVE,
                 observer,
                 timeoutMs -> services.core()
-                        .pipeline().unary()
+                        .pipeline()
+                        .unary()
                         .keepAlive(FieldMapping.credential(request.hasSession(), request.getSession()), timeoutMs),
                 response -> HeartbeatResponse.newBuilder()
                         .setHeader(headers.of(response))
@@ -189,7 +193,8 @@ final class SessionGrpcService extends SessionServiceGrpc.SessionServiceImplBase
                 Operation.CLOSE_SESSION,
                 observer,
                 timeoutMs -> services.core()
-                        .pipeline().unary()
+                        .pipeline()
+                        .unary()
                         .closeSession(
                                 FieldMapping.credential(request.hasSession(), request.getSession()),
                                 Callers.current(),

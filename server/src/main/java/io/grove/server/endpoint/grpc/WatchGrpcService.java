@@ -95,8 +95,10 @@ final class WatchGrpcService extends WatchServiceGrpc.WatchServiceImplBase {
         // The close handler runs even when a bug has ended the call.
         call.setOnCloseHandler(drain::stop);
 
-        WatchStream stream =
-                services.core().pipeline().streams().watch(watch, fromZxid, Callers.current(), Runnable::run, serial::request);
+        WatchStream stream = services.core()
+                .pipeline()
+                .streams()
+                .watch(watch, fromZxid, Callers.current(), Runnable::run, serial::request);
         serial.follow(services.core()::state, stream.outbox());
         stream.expireWith(Callers.proof(), services.core().credentials());
         drain.start(stream, mark -> services.scheduler().repeat(mark, markEveryMs));

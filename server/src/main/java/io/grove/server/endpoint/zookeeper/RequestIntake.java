@@ -160,7 +160,12 @@ final class RequestIntake {
             case PING -> stream.heartbeat();
             case AUTH -> authenticate(xid, Records.read(in, new AuthPacket()), bytes);
             case SASL ->
-                sasl.take(xid, in, new PasswordGuard.Origin(times.audit().caller(), times.audit().session(), null), this::identified);
+                sasl.take(
+                        xid,
+                        in,
+                        new PasswordGuard.Origin(
+                                times.audit().caller(), times.audit().session(), null),
+                        this::identified);
             case RECONFIG -> {
                 ReconfigRequest change = Records.read(in, new ReconfigRequest());
                 submit(

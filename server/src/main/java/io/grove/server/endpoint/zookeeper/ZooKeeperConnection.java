@@ -86,7 +86,10 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
                 endpoint.buffers().requestsOf(channel));
         times = new StreamTimes(services.meters(), services.ticker(), new StreamAudit(services.audit(), caller));
         drain = new SerialDrain(EventLoops.fairExecutorOf(channel.eventLoop()), this::drain);
-        stream = services.core().pipeline().streams().connectUnnumbered(caller, Runnable::run, drain::request, this::encode);
+        stream = services.core()
+                .pipeline()
+                .streams()
+                .connectUnnumbered(caller, Runnable::run, drain::request, this::encode);
         drain.follow(services.core()::state, stream.outbox());
         writer = new RecordWriter(channel, traffic, endpoint.buffers().responsesOf(channel));
         SaslExchange sasl = new SaslExchange(endpoint, writer, this::afterDecoding);

@@ -60,7 +60,8 @@ public final class Credentials {
     private final boolean closesAtBootstrap;
     private final Optional<Identity> firstAdministrator;
 
-    public Credentials(LocalState state, ReadGate gate, AdmissionController admission, GroveConfig config, CorePorts ports) {
+    public Credentials(
+            LocalState state, ReadGate gate, AdmissionController admission, GroveConfig config, CorePorts ports) {
         this.state = state;
         this.gate = gate;
         this.admission = admission;

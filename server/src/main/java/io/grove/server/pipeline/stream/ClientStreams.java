@@ -50,8 +50,8 @@ public final class ClientStreams {
         outboxes = new OutboxBudget(
                 config.get(Settings.OUTBOXES_BYTES_MAX), ticker, parts.ports().scheduler());
         WatchLimits limits = new WatchLimits(state, checks.tenants().throttle(), config, ticker);
-        watchStreams =
-                new WatchStreams(limits, parts.reads().gate(), parts.heartbeats().contact(), config);
+        watchStreams = new WatchStreams(
+                limits, parts.reads().gate(), parts.heartbeats().contact(), config);
         reserves.add(Reserves.WATCHES_BYTES, limits.memory());
         reserves.add(Reserves.WATCH_STREAMS, watchStreams.streams());
     }
@@ -118,9 +118,10 @@ public final class ClientStreams {
         StreamOrder order = new StreamOrder(state, parts.reads().gate(), config, connection, share, ownWrites.lane());
         ReadBackpressure backpressure =
                 new ReadBackpressure(state, parts.ports().scheduler(), connection, ownWrites.lane(), share);
-        StreamReads ownReads =
-                new StreamReads(state, parts.reads(), parts.ports().scheduler(), connection, share, order, watches, backpressure);
-        StreamIdentity identity = new StreamIdentity(state, checks.credentials(), checks.gate(), connection, ownWrites::endAfterWrites);
+        StreamReads ownReads = new StreamReads(
+                state, parts.reads(), parts.ports().scheduler(), connection, share, order, watches, backpressure);
+        StreamIdentity identity =
+                new StreamIdentity(state, checks.credentials(), checks.gate(), connection, ownWrites::endAfterWrites);
         StreamRestore restore = new StreamRestore(state, parts.ports().scheduler(), config, order, watches);
         return new StreamRequests(state, connection, order, ownWrites, ownReads, restore, identity, checks.reports());
     }

@@ -148,7 +148,8 @@ final class ReadBackpressure {
 
     /** Whether the last of the waiting reads whose responses have this total size may have to be paused. */
     private boolean mayPause(long waitingBytes) {
-        return outbox.bytes() + waitingBytes > outbox.backpressure().backlogBytes() || outbox.backpressure().shouldWait(waitingBytes);
+        return outbox.bytes() + waitingBytes > outbox.backpressure().backlogBytes()
+                || outbox.backpressure().shouldWait(waitingBytes);
     }
 
     /** The estimated size of a response, if an earlier write may first store this many bytes. */

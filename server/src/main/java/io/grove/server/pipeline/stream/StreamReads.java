@@ -221,7 +221,8 @@ final class StreamReads {
                 return false;
             }
             boolean mustWait = (awaitsEarlier && !connection.outbox().isNext(slot))
-                    || (connection.outbox().backpressure().shouldWait(slot, responseBytes) && deferrals++ < DEFERRALS_MAX);
+                    || (connection.outbox().backpressure().shouldWait(slot, responseBytes)
+                            && deferrals++ < DEFERRALS_MAX);
             if (mustWait) {
                 scheduler.schedule(this::submit, CHECK_MS);
             }

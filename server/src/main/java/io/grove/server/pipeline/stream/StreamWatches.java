@@ -2,7 +2,6 @@ package io.grove.server.pipeline.stream;
 
 import io.grove.access.Access;
 import io.grove.access.Denial;
-import io.grove.api.v1.TurnWatch;
 import io.grove.command.Result;
 import io.grove.machine.MachineState;
 import io.grove.server.config.GroveConfig;

@@ -74,8 +74,8 @@ final class StreamWrites {
         this.end = end;
         this.lane = new SessionLane(
                 connection.sessionId(), connection.attachEpoch(), path.forwarder(), connection::isSilent);
-        this.origin =
-                path.origin(connection.kind() == ClientKind.ZOOKEEPER ? WriteOrigin.Route.ZOOKEEPER : WriteOrigin.Route.STREAM);
+        this.origin = path.origin(
+                connection.kind() == ClientKind.ZOOKEEPER ? WriteOrigin.Route.ZOOKEEPER : WriteOrigin.Route.STREAM);
         path.lanes().add(lane);
         if (!connection.kind().repeatsRequests()) {
             lane.acknowledged(lastWriteNumber); // A ZooKeeper client never resends old writes.

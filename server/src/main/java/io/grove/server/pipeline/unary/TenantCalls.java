@@ -37,8 +37,8 @@ final class TenantCalls {
 
     /** {@code session} is the verified session that the request names, or none. */
     CompletableFuture<ServerResponse> submit(Request request, SessionId session, UnaryClient sender, long timeoutMs) {
-        Bill bill =
-                Billing.ofUnary(state.current(), sender.caller(), tenants.sessions().tenantOf(session), session, request);
+        Bill bill = Billing.ofUnary(
+                state.current(), sender.caller(), tenants.sessions().tenantOf(session), session, request);
         if (bill.charges().isEmpty() || bill.kind() == Bill.Kind.DENIED) {
             return calls.submit(request, sender, timeoutMs);
         }

@@ -205,11 +205,7 @@ final class UnaryCalls {
 
     CompletableFuture<ServerResponse> raiseFeatureLevel(int level, UnaryClient client, long timeoutMs) {
         return proposals.propose(
-                writes.internal(),
-                client,
-                new Command.RaiseFeatureLevel(level),
-                timeoutMs,
-                _ -> new Reply.Synced());
+                writes.internal(), client, new Command.RaiseFeatureLevel(level), timeoutMs, _ -> new Reply.Synced());
     }
 
     CompletableFuture<ServerResponse> markTime(long timeoutMs) {

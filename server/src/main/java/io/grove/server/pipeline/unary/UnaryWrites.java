@@ -130,7 +130,8 @@ final class UnaryWrites {
             return sender.apply(later);
         };
         long bytes = command.encodedBytesMax();
-        SessionId session = request.owner() == null ? SessionId.NONE : request.owner().sessionId();
+        SessionId session =
+                request.owner() == null ? SessionId.NONE : request.owner().sessionId();
         Bill whole = Billing.ofUnary(current, client.caller(), "", session, request);
         Bill bill = whole.kind() == Bill.Kind.DENIED ? whole : Bill.NONE; // TenantCalls charges the other kinds.
         CompletableFuture<ServerResponse> future = steps.afterRateLimit(

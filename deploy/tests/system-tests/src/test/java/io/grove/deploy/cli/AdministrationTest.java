@@ -147,11 +147,7 @@ class AdministrationTest {
         assertThat(ok("audit", "/audited", "--until=1h", ROOT)).hasLineCount(1);
         assertThat(grove("audit", "--since=01/02/2026").err()).contains("day and month is ambiguous");
 
-        Outcome ofDirectory = run(
-                GroveCli.commandLine(),
-                "audit",
-                "/audited",
-                "--data=" + ensemble.directory("m1"));
+        Outcome ofDirectory = run(GroveCli.commandLine(), "audit", "/audited", "--data=" + ensemble.directory("m1"));
         assertThat(ofDirectory.out()).contains("digest:ben", "delete_tree");
     }
 
