@@ -3,6 +3,7 @@ package io.grove.machine;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.command.ErrorCode;
+import io.grove.command.Explanation;
 import io.grove.command.MoveProgress;
 import io.grove.command.Result;
 import io.grove.level2.LevelTwo;
@@ -75,13 +76,19 @@ public final class CoordinationMachine {
     private static Applied reportedAs(Command meant, Applied applied) {
         RecordedWrite outcome =
                 LevelTwo.read(new RecordedWrite(applied.writeZxid(), applied.result(), applied.explanation(), 0));
+        // The command has the path of the rejected write, which the result of its form may lack.
+        Explanation explanation = applied.isFirstExecution()
+                        && meant instanceof Command.Rejected rejected
+                        && outcome.result().equals(rejected.failure())
+                ? rejected.explanationWithPath()
+                : outcome.explanation();
         return new Applied(
                 applied.next(),
                 applied.envelope().with(meant),
                 applied.writeZxid(),
                 outcome.result(),
                 applied.changes(),
-                outcome.explanation(),
+                explanation,
                 applied.releasedBytes());
     }
 

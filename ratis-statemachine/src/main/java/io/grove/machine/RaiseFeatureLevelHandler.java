@@ -41,9 +41,17 @@ final class RaiseFeatureLevelHandler implements Handler<Command.RaiseFeatureLeve
         boolean wasLevelTwo = LevelTwo.appliesAt(draft.featureLevel());
         draft.raiseFeatureLevel(raise.level());
         if (wasLevelTwo && !LevelTwo.appliesAt(raise.level())) {
+            alignChecksums(draft);
             alignContenders(draft);
         }
         return new Result.Done();
+    }
+
+    /** A member that has loaded a snapshot lacks the checksums of the results in it, so all members drop theirs. */
+    private static void alignChecksums(Draft draft) {
+        for (Session session : draft.sessions()) {
+            draft.replace(session, session.withWindow(session.window().map(LevelTwo::write)));
+        }
     }
 
     /** Until now, each member had its own record of the sessions' contenders. All of them continue from the same one. */

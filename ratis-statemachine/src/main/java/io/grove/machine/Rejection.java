@@ -70,7 +70,8 @@ record Rejection(ErrorCode code, Explanation explanation) {
         if (size == 0 || size > sizeMax) {
             return of(ErrorCode.INVALID_ACL, "the ACL has " + size + " entries; it must have 1 to " + sizeMax);
         }
-        for (AclEntry entry : acl.entries()) {
+        for (int i = 0; i < size; i++) {
+            AclEntry entry = acl.entries().get(i);
             Acl single = new Acl(List.of(entry));
             if (AclSchemes.stored(single, caller, draft.hasAccessLevel()) == null) {
                 if (AclSchemes.stored(single, caller, true) != null) {
@@ -79,11 +80,12 @@ record Rejection(ErrorCode code, Explanation explanation) {
                             FeatureLevel.notReached(
                                     "the scheme " + entry.identity().scheme(), FeatureLevel.ACCESS));
                 }
+                // The id may be a password hash, and explanations are logged, stored and audited.
                 return of(
                         ErrorCode.INVALID_ACL,
-                        "the ACL has the entry '" + entry.identity().scheme() + ":"
-                                + entry.identity().id()
-                                + "', whose scheme or id is not valid, or which needs an authenticated caller");
+                        "entry " + (i + 1) + " of the ACL, with the scheme '"
+                                + entry.identity().scheme()
+                                + "', has an invalid scheme or id, or needs an authenticated caller");
             }
         }
         return of(ErrorCode.INVALID_ACL);

@@ -46,6 +46,11 @@ public record ContenderChanges(long othersZxid, List<Listed> queues, boolean isR
         return index < 0 ? othersZxid : queues.get(index).zxid();
     }
 
+    /** Whether a queue has its own zxid. */
+    public boolean lists(ZnodePath queue) {
+        return indexOf(queue) >= 0;
+    }
+
     /** This value after a unary call has added a contender to a queue. */
     public ContenderChanges afterCreation(ZnodePath queue, long zxid) {
         List<Listed> next = new ArrayList<>(queues);
@@ -60,7 +65,7 @@ public record ContenderChanges(long othersZxid, List<Listed> queues, boolean isR
 
     /** This value after a contender in a queue was deleted. It lists no further queue, so the state does not grow. */
     public ContenderChanges afterDeletion(ZnodePath queue, long zxid) {
-        return indexOf(queue) < 0 ? new ContenderChanges(zxid, queues, isReplicated) : afterCreation(queue, zxid);
+        return lists(queue) ? afterCreation(queue, zxid) : new ContenderChanges(zxid, queues, isReplicated);
     }
 
     /** This value as a part of the replicated state. */

@@ -1,6 +1,7 @@
 package io.grove.session;
 
 import io.grove.collection.PersistentQueue;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +46,15 @@ public record WriteWindow(long lastNumber, PersistentQueue<RecordedWrite> record
      */
     public WriteWindow plus(long acknowledged, RecordedWrite write) {
         return new WriteWindow(lastNumber + 1, recorded.shifted(countUpTo(acknowledged), write));
+    }
+
+    /** The window with each recorded write replaced. */
+    public WriteWindow map(UnaryOperator<RecordedWrite> change) {
+        PersistentQueue<RecordedWrite> changed = PersistentQueue.empty();
+        for (RecordedWrite write : recorded.toList()) {
+            changed = changed.shifted(0, change.apply(write));
+        }
+        return new WriteWindow(lastNumber, changed);
     }
 
     /** The window after a next write whose client needs neither its result nor any earlier one. */

@@ -6,11 +6,13 @@ import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.command.FeatureLevel;
 import io.grove.command.Result;
+import io.grove.command.WriteOrigin;
 import io.grove.session.ContenderChanges;
 import io.grove.snapshot.SnapshotReader;
 import io.grove.snapshot.SnapshotWriter;
 import io.grove.testing.States;
 import io.grove.tree.Acl;
+import io.grove.tree.Caller;
 import io.grove.tree.CreateMode;
 import io.grove.tree.SessionId;
 import io.grove.tree.ZnodePath;
@@ -61,6 +63,8 @@ class ContenderChangesTest {
     @Test
     void membersWithDifferentRecordsAgreeOnceTheLevelIsRaised() throws IOException {
         long releasedZxid = createAndDelete(busy, "/lock/lock-");
+        WriteOrigin call = new WriteOrigin(WriteOrigin.Route.WRITE_CALL, "m1", 5);
+        run.apply(new CommandEnvelope(quiet, 1, 1, 0, Caller.ANONYMOUS, MachineRun.created("/a"), call));
         MachineState restarted = restored();
         CommandEnvelope raise = CommandEnvelope.ofEnsemble(new Command.RaiseFeatureLevel(FeatureLevel.PLAIN_LOG));
 
@@ -68,6 +72,7 @@ class ContenderChangesTest {
 
         States.assertSame(
                 run.state(), CoordinationMachine.apply(restarted, 0, raise).next());
+        assertThat(run.session(quiet).window().find(1).checksum()).isZero();
         assertThat(run.resultOf(conditional(busy, releasedZxid - 1))).isEqualTo(new Result.Done());
     }
 

@@ -4,7 +4,6 @@ import io.grove.access.AccessEdit;
 import io.grove.command.Change;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
-import io.grove.command.ErrorCode;
 import io.grove.command.MoveProgress;
 import io.grove.command.Result;
 import io.grove.machine.Applied;
@@ -284,10 +283,7 @@ public record ChangeRecords(String member) {
         Command command = applied.envelope().command();
         String target = command instanceof Command.Rejected rejected ? rejected.path() : command.target();
         String path = failure.path().isEmpty() ? target : failure.path();
-        // The explanation of a rejected ACL is omitted, because it lists the entries, including password hashes.
-        String why = failure.code() == ErrorCode.INVALID_ACL
-                ? ""
-                : applied.explanation().text();
+        String why = applied.explanation().text();
         return new AuditRecord(
                 applied.next().timeMs(),
                 applied.next().zxid(),

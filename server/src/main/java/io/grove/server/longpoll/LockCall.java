@@ -3,6 +3,7 @@ package io.grove.server.longpoll;
 import io.grove.command.Command;
 import io.grove.command.ErrorCode;
 import io.grove.command.Expected;
+import io.grove.command.Explanation;
 import io.grove.command.Result;
 import io.grove.machine.MachineState;
 import io.grove.server.pipeline.stream.WatchStream;
@@ -232,7 +233,7 @@ public final class LockCall extends WaitingCall {
     private Reply.Rejection gone(MachineState state, String how) {
         SessionId session = claim.session().sessionId();
         return state.sessions().findUsable(session) == null
-                ? Reply.Rejection.of(Result.Failure.of(ErrorCode.SESSION_EXPIRED, ""))
+                ? Reply.Rejection.of(Result.Failure.of(ErrorCode.SESSION_EXPIRED, ""), Explanation.NONE, 0)
                 : new Reply.Rejection(
                         RejectionReason.NO_NODE,
                         "the session's contender for " + claim.queue() + " " + how,

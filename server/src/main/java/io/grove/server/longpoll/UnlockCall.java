@@ -1,11 +1,13 @@
 package io.grove.server.longpoll;
 
+import io.grove.machine.MachineState;
 import io.grove.server.request.Credential;
 import io.grove.server.request.Query;
 import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply;
 import io.grove.server.request.Request;
 import io.grove.server.request.ServerResponse;
+import io.grove.session.Session;
 import io.grove.tree.ZnodePath;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -57,8 +59,16 @@ public final class UnlockCall {
      * in several queues, so the call may also be a repeat for one that is gone.
      */
     private boolean isMeant(OwnContender elsewhere) {
-        return elsewhere.path().equals(queue)
-                || context.core().state().sessions().latestContenderChange(session.sessionId(), queue) < token;
+        return elsewhere.path().equals(queue) || !hasLeftQueueSinceToken();
+    }
+
+    private boolean hasLeftQueueSinceToken() {
+        MachineState state = context.core().state();
+        Session owner = state.sessions().find(session.sessionId());
+        return owner != null
+                && owner.contenders().lists(queue)
+                && owner.contenders().latest(queue) >= token
+                && OwnContender.find(state, owner.id(), queue, _ -> true).isEmpty();
     }
 
     private CompletableFuture<ServerResponse> delete(OwnContender contender) {

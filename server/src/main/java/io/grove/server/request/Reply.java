@@ -384,11 +384,6 @@ public sealed interface Reply {
                     -1);
         }
 
-        /** A rejection by the state machine. */
-        public static Rejection of(Result.Failure failure) {
-            return of(failure, Explanation.NONE, 0);
-        }
-
         /** A rejection by the state machine, of a command with this number of operations. */
         public static Rejection of(Result.Failure failure, Explanation explanation, int operations) {
             Map<String, String> metadata = new HashMap<>();

@@ -51,7 +51,7 @@ public final class ClientWrite {
         boolean isNumberedByClient =
                 source.route() == WriteOrigin.Route.STREAM || source.route() == WriteOrigin.Route.WRITE_CALL;
         this.loggedCaller = state.access().withoutUnnamedGroups(caller);
-        this.origin = isNumberedByClient && requested instanceof Command.OfClient
+        this.origin = isNumberedByClient
                 ? new WriteOrigin(source.route(), source.member(), LogCodec.checksum(requested))
                 : source;
         this.operations =
@@ -93,12 +93,14 @@ public final class ClientWrite {
     public void rejectIfDenied(MachineState state) {
         Applied trial = rejection == null ? Denials.failedTrial(state, loggedCaller, requested) : null;
         if (trial != null && Reply.of(trial) instanceof Reply.Rejection error) {
-            // The explanation of an invalid ACL stays out of the log, because it may contain password hashes.
-            boolean isSensitive = error.reason() == RejectionReason.INVALID_ACL;
-            reject(
-                    Rejected.Cause.DENIAL,
-                    error,
-                    isSensitive ? "" : trial.explanation().text());
+            reject(Rejected.Cause.DENIAL, error, trial.explanation().text());
+        }
+    }
+
+    /** Rejects a create of a relative path. It fails in every state, and the log reserves such paths for its own use. */
+    public void rejectIfRelative(MachineState state) {
+        if (requested instanceof Command.Create create && !create.path().startsWith("/")) {
+            rejectIfDenied(state);
         }
     }
 

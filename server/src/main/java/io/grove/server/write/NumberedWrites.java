@@ -134,7 +134,7 @@ public final class NumberedWrites implements AppliedObserver {
     private static long lastBeyondSize(WriteWindow window) {
         long bytes = 0;
         for (int i = window.recorded().size() - 1; i >= 0; i--) {
-            bytes += HeapBytes.ofRecorded(window.recorded().get(i).result());
+            bytes += HeapBytes.ofRecorded(window.recorded().get(i));
             if (bytes > EARLIER_RESULTS_BYTES) {
                 return window.firstNumber() + i;
             }

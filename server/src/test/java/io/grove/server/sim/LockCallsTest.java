@@ -215,6 +215,16 @@ class LockCallsTest {
     }
 
     @Test
+    void unlockWithTheTokenOfAnEarlierLockFails() {
+        LockClaim earlier = claim(1);
+        LockClaim later = SimCalls.claim(earlier.session(), "/other", 1);
+        long token = contender(scene.at(0).lock(earlier, 0)).token();
+        contender(scene.at(0).lock(later, 0));
+
+        assertThat(scene.rejection(scene.at(1).unlock(later, token)).message()).contains("at the path /lock,");
+    }
+
+    @Test
     void aRepeatedUnlockSucceedsThoughACommitHasUsedItsTokenInAnotherQueue() {
         LockClaim claim = claim(1);
         LockClaim other = SimCalls.claim(claim.session(), "/other", 1);

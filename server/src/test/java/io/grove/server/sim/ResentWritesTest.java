@@ -11,8 +11,11 @@ import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply;
 import io.grove.server.request.Request;
 import io.grove.tree.Acl;
+import io.grove.tree.AclEntry;
 import io.grove.tree.Caller;
 import io.grove.tree.CreateMode;
+import io.grove.tree.Identity;
+import io.grove.tree.Permission;
 import io.grove.tree.ZnodePath;
 import java.util.List;
 import java.util.OptionalLong;
@@ -89,6 +92,29 @@ class ResentWritesTest {
 
         assertThat(again.replies.getFirst()).isEqualTo(first.replies.getFirst());
         assertThat(((Reply.Rejection) again.replies.getLast()).reason()).isEqualTo(RejectionReason.DUPLICATE_WRITE);
+    }
+
+    @Test
+    void aMalformedRequestWithAUsedNumberFails() {
+        ScriptedClient first = stream(0, ClientKind.GROVE, null).send(new Request.Write(set(A, 1), null));
+        ensemble.time.advance(UnaryScene.STEP_MS);
+
+        ScriptedClient again = stream(1, ClientKind.GROVE, first.credential);
+        assertThat(again.stream.submit(1, 1, new Request.Malformed(Reply.Rejection.badArguments("no path"))))
+                .isNull();
+        ensemble.time.advance(UnaryScene.STEP_MS);
+
+        assertThat(((Reply.Rejection) again.replies.getFirst()).reason()).isEqualTo(RejectionReason.DUPLICATE_WRITE);
+    }
+
+    @Test
+    void anInvalidAclIsExplainedWithoutItsIdentities() {
+        Acl acl = new Acl(List.of(new AclEntry(new Identity(Identity.DIGEST, "hash-without-a-user"), Permission.ALL)));
+        Command write = new Command.SetAcl(A, acl, OptionalLong.empty());
+
+        Reply.Rejection error = scene.rejection(scene.at(0).write(scene.open(), 1, write));
+
+        assertThat(error.message()).contains("entry 1", "digest").doesNotContain("hash-without-a-user");
     }
 
     @Test

@@ -193,11 +193,10 @@ final class ResponseChecker {
                 .map(Reply.Rejection.class::cast)
                 .toList();
         Reply.Rejection actual = (Reply.Rejection) reply;
-        // The log lacks the metadata below level 3, and the text about an invalid ACL at every level.
+        // The log lacks the metadata below level 3.
         boolean isShort = sent.isResent
-                && (LevelTwo.appliesAt(
-                                ensemble.oracle.stateAt(sent.acknowledgedZxid).featureLevel())
-                        || actual.reason() == RejectionReason.INVALID_ACL);
+                && LevelTwo.appliesAt(
+                        ensemble.oracle.stateAt(sent.acknowledgedZxid).featureLevel());
         assertThat(errors)
                 .as("result of %s", write)
                 .anyMatch(error -> isShort

@@ -192,7 +192,7 @@ public final class SessionStream {
         if (!(applied.result() instanceof Result.SessionAttached attached)) {
             end(
                     applied.result() instanceof Result.Failure failure
-                            ? Reply.Rejection.of(failure)
+                            ? Reply.Rejection.of(failure, applied.explanation(), 0)
                             : Reply.Rejection.of(
                                     RejectionReason.INTERNAL, "the session request got an unexpected result"));
             return;

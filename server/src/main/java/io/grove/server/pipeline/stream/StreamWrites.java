@@ -116,6 +116,7 @@ final class StreamWrites {
             connection.reply(xid, outOfOrder(writeNumber));
             return null;
         }
+        write.rejectIfRelative(state.current());
         long bytes = write.isRejected() ? write.logged().encodedBytesMax() : checked.commandBytes();
         Reply.Rejection overload = overload(writeNumber, bytes);
         if (overload != null) {
