@@ -19,9 +19,9 @@ import java.util.UUID;
 
 /**
  * A file of a continuous backup with the log entries between two marks (log positions with a state digest). Its format
- * is the text GROVCMDS, a version of four bytes, and checksummed chunks as in snapshots. The chunks hold the 16 bytes of
- * the ensemble's id, and a history without a snapshot, as {@link HistoryWriter} writes it: a mark, entries, a mark, and
- * the end. Version 1, which is written below feature level 3, has the id in the first chunk's label instead. An
+ * is the text GROVCMDS, a version of four bytes, and checksummed chunks as in snapshots. The chunks hold the 16 bytes
+ * of the ensemble's id, and a history without a snapshot, as {@link HistoryWriter} writes it: a mark, entries, a mark,
+ * and the end. Version 1, which is written below feature level 3, has the id in the first chunk's label instead. An
  * instance writes one file.
  */
 public final class CommandFile implements Closeable {

@@ -11,7 +11,8 @@ import io.grove.tree.ZnodeTree;
 
 /**
  * The memory that a state needs, in bytes. It is computed from the content with {@link HeapBytes}, so it is equal on
- * all members of a release, and after a restart. It is stored in no file, is not part of the digest, and no command depends on it.
+ * all members of a release, and after a restart. It is stored in no file, is not part of the digest, and no command
+ * depends on it.
  *
  * @param lasting znodes that stay until a client deletes them or their time to live is over, quotas, and the policy
  * @param passing ephemerals and containers, of which locks consist

@@ -54,7 +54,9 @@ final class RaiseFeatureLevelHandler implements Handler<Command.RaiseFeatureLeve
         }
     }
 
-    /** Until now, each member had its own record of the sessions' contenders. All of them continue from the same one. */
+    /**
+     * Until now, each member had its own record of the sessions' contenders. All of them continue from the same one.
+     */
     private static void alignContenders(Draft draft) {
         for (Session session : draft.sessions()) {
             // A running move compares the digest of its sessions, none of which can have called Lock yet.

@@ -2,6 +2,8 @@ package io.grove.testing;
 
 import static io.grove.testing.ReferenceData.counted;
 import static io.grove.testing.ReferenceData.length;
+import static io.grove.testing.ReferenceFailure.require;
+import static io.grove.testing.ReferenceFailure.requireMet;
 import static io.grove.testing.ReferencePaths.isValid;
 import static io.grove.testing.ReferencePaths.parent;
 
@@ -53,17 +55,6 @@ public final class ReferenceModel {
 
     /** The outcome of a command. */
     public record Outcome(long zxid, Result result, List<Change> changes) {}
-
-    private static final class Rejected extends Exception {
-        private static final long serialVersionUID = 1L;
-        final transient ErrorCode code;
-        final String path;
-
-        Rejected(ErrorCode code, String path) {
-            this.code = code;
-            this.path = path;
-        }
-    }
 
     private TreeMap<String, Node> nodes = new TreeMap<>();
     private final TreeMap<String, Quota> quotas = new TreeMap<>();
@@ -132,15 +123,7 @@ public final class ReferenceModel {
     private Result attempt(CommandEnvelope envelope) {
         TreeMap<String, Node> before = new TreeMap<>(nodes);
         Result result = attempt(envelope.command());
-        for (Change change : changes) {
-            String path = change.path().value();
-            Node node = change instanceof Change.NodeCreated ? nodes.get(path) : before.get(path);
-            OpenedSession owner = node == null ? null : sessions.get(node.stat().ephemeralOwner());
-            if (owner != null && path.matches(".*/lock-\\d{10}") && !(change instanceof Change.DataChanged)) {
-                boolean isUnary = !node.stat().ephemeralOwner().equals(envelope.sessionId());
-                owner.contenderChanged(parent(path), zxid, change instanceof Change.NodeCreated, isUnary);
-            }
-        }
+        new ReferenceContenders(sessions, before, nodes).note(changes, envelope.sessionId(), zxid);
         return result;
     }
 
@@ -162,14 +145,14 @@ public final class ReferenceModel {
                 results.add(read == null ? perform(operation) : read);
             }
             return new Result.Committed(results);
-        } catch (Rejected e) {
+        } catch (ReferenceFailure e) {
             nodes = before;
             changes = new ArrayList<>();
             return new Result.Failure(e.code, e.path, index);
         }
     }
 
-    private Result perform(Command command) throws Rejected {
+    private Result perform(Command command) throws ReferenceFailure {
         if (command instanceof Command.Create create) {
             return create(create);
         } else if (command instanceof Command.Delete delete) {
@@ -185,7 +168,7 @@ public final class ReferenceModel {
         } else if (command instanceof Command.SetQuota set) {
             return setQuota(set);
         } else if (command instanceof Command.Operation) {
-            throw new Rejected(ErrorCode.BAD_ARGUMENTS, "");
+            throw new ReferenceFailure(ErrorCode.BAD_ARGUMENTS, "");
         } else if (command instanceof Command.OpenSession open) {
             sessions.put(new SessionId(zxid), new OpenedSession(open));
             return new Result.SessionAttached(new SessionId(zxid), 1, open.timeoutMs(), 0);
@@ -211,7 +194,7 @@ public final class ReferenceModel {
     }
 
     /** Performs a check or read, which is allowed only in a multi; returns null if the operation is a write. */
-    private @Nullable Result withinMulti(Command.Operation operation) throws Rejected {
+    private @Nullable Result withinMulti(Command.Operation operation) throws ReferenceFailure {
         return switch (operation) {
             case Command.Check check -> {
                 Node node = readable(check.path().value());
@@ -221,7 +204,7 @@ public final class ReferenceModel {
             case Command.CheckNotExists check -> {
                 if (nodes.containsKey(check.path().value())) {
                     readable(check.path().value());
-                    throw new Rejected(ErrorCode.NODE_EXISTS, check.path().value());
+                    throw new ReferenceFailure(ErrorCode.NODE_EXISTS, check.path().value());
                 }
                 yield new Result.Checked();
             }
@@ -241,7 +224,7 @@ public final class ReferenceModel {
         };
     }
 
-    private Result children(Command.ReadChildren read) throws Rejected {
+    private Result children(Command.ReadChildren read) throws ReferenceFailure {
         String path = read.path().value();
         Node parent = readable(path);
         TreeSet<String> names = new TreeSet<>(read.isDescending() ? Comparator.reverseOrder() : null);
@@ -257,14 +240,14 @@ public final class ReferenceModel {
         return countRead(path, length, new Result.ChildrenRead(List.copyOf(names), parent.stat()));
     }
 
-    private Result countRead(String path, int length, Result result) throws Rejected {
+    private Result countRead(String path, int length, Result result) throws ReferenceFailure {
         bytesRead += length + 64;
         require(bytesRead <= READ_BYTES_MAX, ErrorCode.TOO_LARGE, path);
         return result;
     }
 
     /** Checks the arguments, owner, ACL and parent first; then the name, whether the znode exists, and the quota. */
-    private Result create(Command.Create create) throws Rejected {
+    private Result create(Command.Create create) throws ReferenceFailure {
         CreateMode mode = create.mode();
         String named = create.path();
         boolean isTtlGood =
@@ -277,7 +260,7 @@ public final class ReferenceModel {
         require(named.contains("/") && !named.contains("\0"), ErrorCode.BAD_ARGUMENTS, named);
         Acl acl = ReferenceAccess.stored(create.acl(), caller);
         if (acl == null) {
-            throw new Rejected(ErrorCode.INVALID_ACL, named);
+            throw new ReferenceFailure(ErrorCode.INVALID_ACL, named);
         }
         String parent = parent(named);
         if (create.seenZxid().isPresent()
@@ -307,7 +290,7 @@ public final class ReferenceModel {
         return new Result.Created(path, node(path).stat(), CreateOutcome.CREATED);
     }
 
-    private void createMissing(String path, Acl acl, Command.Create create) throws Rejected {
+    private void createMissing(String path, Acl acl, Command.Create create) throws ReferenceFailure {
         if (nodes.containsKey(path)) {
             return;
         }
@@ -318,13 +301,13 @@ public final class ReferenceModel {
         put(path, kind, SessionId.NONE, acl, new Command.Create(path, null, CreateMode.PERSISTENT, SessionId.NONE));
     }
 
-    private void requireCreatable(String path, int length, String named) throws Rejected {
+    private void requireCreatable(String path, int length, String named) throws ReferenceFailure {
         NodeKind above = node(parent(path)).stat().kind();
         require(above != NodeKind.EPHEMERAL, ErrorCode.NO_CHILDREN_FOR_EPHEMERALS, named);
         require(!ReferenceAccess.isExceeded(nodes, quotas, path, 1, length), ErrorCode.QUOTA_EXCEEDED, named);
     }
 
-    private Result createExisting(Command.Create create) throws Rejected {
+    private Result createExisting(Command.Create create) throws ReferenceFailure {
         String path = create.path();
         require(create.ifExists() != IfExists.FAIL, ErrorCode.NODE_EXISTS, path);
         SessionId owner = node(path).stat().ephemeralOwner();
@@ -340,13 +323,13 @@ public final class ReferenceModel {
         return new Result.Created(path, write(path, create.data(), persists), CreateOutcome.DATA_SET);
     }
 
-    private void requireWithinQuota(String path, byte @Nullable [] data) throws Rejected {
+    private void requireWithinQuota(String path, byte @Nullable [] data) throws ReferenceFailure {
         int growth = length(data) - length(node(path).data());
         require(!ReferenceAccess.isExceeded(nodes, quotas, path, 0, growth), ErrorCode.QUOTA_EXCEEDED, path);
     }
 
     /** Checks the version before checking for children. */
-    private Result delete(Command.Delete delete) throws Rejected {
+    private Result delete(Command.Delete delete) throws ReferenceFailure {
         String path = delete.path().value();
         requireDeletable(path, delete.expected());
         require(node(path).stat().numChildren() == 0, ErrorCode.NOT_EMPTY, path);
@@ -354,7 +337,7 @@ public final class ReferenceModel {
         return new Result.Deleted();
     }
 
-    private void requireDeletable(String path, Expected expected) throws Rejected {
+    private void requireDeletable(String path, Expected expected) throws ReferenceFailure {
         require(!SYSTEM.contains(path), ErrorCode.BAD_ARGUMENTS, path);
         require(nodes.containsKey(parent(path)), ErrorCode.NO_NODE, path);
         require(may(Permission.DELETE, parent(path)), ErrorCode.NO_AUTH, path);
@@ -362,7 +345,7 @@ public final class ReferenceModel {
     }
 
     /** Deletes all znodes or none: each must allow DELETE, and children are deleted before their parents. */
-    private Result deleteTree(Command.DeleteTree delete) throws Rejected {
+    private Result deleteTree(Command.DeleteTree delete) throws ReferenceFailure {
         String top = delete.path().value();
         requireDeletable(top, delete.expected());
         List<String> doomed = new ArrayList<>(nodes.keySet());
@@ -379,7 +362,7 @@ public final class ReferenceModel {
     }
 
     /** Checks the quota before the version. */
-    private Result set(Command.SetData set) throws Rejected {
+    private Result set(Command.SetData set) throws ReferenceFailure {
         String path = set.path().value();
         Node node = existing(path);
         require(may(Permission.WRITE, path), ErrorCode.NO_AUTH, path);
@@ -388,24 +371,24 @@ public final class ReferenceModel {
         return new Result.DataSet(write(path, set.data(), persists()));
     }
 
-    private Result add(Command.Add add) throws Rejected {
+    private Result add(Command.Add add) throws ReferenceFailure {
         String path = add.path().value();
         require(featureLevel > 1, ErrorCode.BAD_ARGUMENTS, path);
         Node node = existing(path);
         require(may(Permission.READ, path) && may(Permission.WRITE, path), ErrorCode.NO_AUTH, path);
         long sum = ReferenceData.sum(node.data, add.delta())
-                .orElseThrow(() -> new Rejected(ErrorCode.BAD_ARGUMENTS, path));
+                .orElseThrow(() -> new ReferenceFailure(ErrorCode.BAD_ARGUMENTS, path));
         byte[] data = ReferenceData.text(sum);
         requireWithinQuota(path, data);
         return new Result.Added(sum, write(path, data, persists()));
     }
 
     /** Validates the ACL before looking up the znode. */
-    private Result setAcl(Command.SetAcl set) throws Rejected {
+    private Result setAcl(Command.SetAcl set) throws ReferenceFailure {
         String path = set.path().value();
         Acl acl = ReferenceAccess.stored(set.acl(), caller);
         if (acl == null) {
-            throw new Rejected(ErrorCode.INVALID_ACL, path);
+            throw new ReferenceFailure(ErrorCode.INVALID_ACL, path);
         }
         Node node = existing(path);
         require(may(Permission.ADMIN, path), ErrorCode.NO_AUTH, path);
@@ -418,7 +401,7 @@ public final class ReferenceModel {
     }
 
     /** An empty quota removes the existing quota. A new quota may be below the current usage. */
-    private Result setQuota(Command.SetQuota set) throws Rejected {
+    private Result setQuota(Command.SetQuota set) throws ReferenceFailure {
         String path = set.path().value();
         require(may(Permission.ADMIN, "/zookeeper/quota"), ErrorCode.NO_AUTH, path);
         quotas.remove(path);
@@ -432,7 +415,7 @@ public final class ReferenceModel {
      * Attaching increments the session's epoch, which fences every older connection, and ends any absence that the
      * client had announced.
      */
-    private Result attach(Command.AttachSession attach) throws Rejected {
+    private Result attach(Command.AttachSession attach) throws ReferenceFailure {
         OpenedSession session = open(attach.sessionId());
         require(!session.isRevoked, ErrorCode.SESSION_EXPIRED, "");
         boolean isSecret = Arrays.equals(session.terms.secretHash(), attach.secretHash());
@@ -443,7 +426,7 @@ public final class ReferenceModel {
                 attach.sessionId(), session.epoch, session.terms.timeoutMs(), session.lastNumber);
     }
 
-    private Result linger(Command.Linger linger) throws Rejected {
+    private Result linger(Command.Linger linger) throws ReferenceFailure {
         OpenedSession session = open(linger.sessionId());
         require(!session.isRevoked, ErrorCode.SESSION_EXPIRED, "");
         require(session.epoch == linger.expectedEpoch(), ErrorCode.SESSION_MOVED, "");
@@ -453,7 +436,7 @@ public final class ReferenceModel {
     }
 
     /** A kill needs ADMIN and spares internal sessions; an expiry is void if the client has attached since. */
-    private Result close(Command.CloseSession close) throws Rejected {
+    private Result close(Command.CloseSession close) throws ReferenceFailure {
         boolean respectsLease = close.reason() == Command.CloseReason.REVOKED;
         require(!respectsLease || featureLevel > 2, ErrorCode.BAD_ARGUMENTS, "");
         boolean isEviction = close.reason() == Command.CloseReason.EVICTED;
@@ -482,7 +465,7 @@ public final class ReferenceModel {
      * Reaps only an empty container that once had a child, or an expired TTL znode, and only if it is unchanged since
      * it was found.
      */
-    private Result reap(Command.Reap reap) throws Rejected {
+    private Result reap(Command.Reap reap) throws ReferenceFailure {
         String path = reap.path().value();
         Node node = existing(path);
         Stat stat = node.stat();
@@ -495,24 +478,12 @@ public final class ReferenceModel {
         return new Result.Done();
     }
 
-    private static void require(boolean holds, ErrorCode otherwise, String path) throws Rejected {
-        if (!holds) {
-            throw new Rejected(otherwise, path);
-        }
-    }
-
-    private static void requireMet(Node node, Expected expected, String path) throws Rejected {
-        Stat stat = node.stat();
-        require(expected.version().orElse(stat.version()) == stat.version(), ErrorCode.BAD_VERSION, path);
-        require(expected.mzxid().orElse(stat.mzxid()) == stat.mzxid(), ErrorCode.BAD_VERSION, path);
-    }
-
-    private Node existing(String path) throws Rejected {
+    private Node existing(String path) throws ReferenceFailure {
         require(nodes.containsKey(path), ErrorCode.NO_NODE, path);
         return node(path);
     }
 
-    private Node readable(String path) throws Rejected {
+    private Node readable(String path) throws ReferenceFailure {
         Node node = existing(path);
         require(may(Permission.READ, path), ErrorCode.NO_AUTH, path);
         return node;
@@ -522,10 +493,10 @@ public final class ReferenceModel {
         return ReferenceAccess.may(caller, permission, node(path).acl());
     }
 
-    private OpenedSession open(SessionId id) throws Rejected {
+    private OpenedSession open(SessionId id) throws ReferenceFailure {
         OpenedSession session = sessions.get(id);
         if (session == null) {
-            throw new Rejected(ErrorCode.SESSION_EXPIRED, "");
+            throw new ReferenceFailure(ErrorCode.SESSION_EXPIRED, "");
         }
         return session;
     }

@@ -63,6 +63,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** At least one of every command and result, with every optional field once present and once absent. */
 public final class Samples {
@@ -169,11 +170,15 @@ public final class Samples {
         commands.add(new Barrier());
         commands.add(new Command.Create("/l/lock-", null, CreateMode.EPHEMERAL_SEQUENTIAL, SESSION)
                 .withSeenZxid(OptionalLong.of(0)));
-        for (Command.Rejected.Cause cause : Command.Rejected.Cause.values()) {
-            Explanation why = Explanation.of("why").with("limit", 7);
-            commands.add(new Command.Rejected(cause, "Multi", "/a", SESSION, ErrorCode.OVERLOADED, 0, why));
-        }
+        commands.addAll(rejections());
         return List.copyOf(commands);
+    }
+
+    private static List<Command.Rejected> rejections() {
+        Explanation why = Explanation.of("why").with("limit", 7);
+        return Stream.of(Command.Rejected.Cause.values())
+                .map(cause -> new Command.Rejected(cause, "Multi", "/a", SESSION, ErrorCode.OVERLOADED, 0, why))
+                .toList();
     }
 
     private static List<MoveEdit> moveEdits() {

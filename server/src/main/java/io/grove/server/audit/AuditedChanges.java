@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * recorded even if its client disconnects before the response, and only once, however often it was sent.
  *
  * <p><b>The log names one member for each command</b>, so members need not agree on anything else. A write in a
- * client's session names it in its {@link WriteOrigin}. A member's internal sessions carry its other unary writes, and the
- * commands that open and attach client sessions. A write without an origin, as on a stream below feature level 3,
+ * client's session names it in its {@link WriteOrigin}. A member's internal sessions carry its other unary writes, and
+ * the commands that open and attach client sessions. A write without an origin, as on a stream below feature level 3,
  * belongs to the member through which its session attached.
  *
  * <p><b>A restarted member continues where its audit files end</b> ({@link AuditProgress}). While it replays the log

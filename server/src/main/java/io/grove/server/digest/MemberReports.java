@@ -59,7 +59,9 @@ public final class MemberReports {
                         Map.Entry::getKey, reserve -> reserve.getValue().load()));
     }
 
-    /** Whether this member has to ask the listeners too, because it leads, or because no leader relays their reports. */
+    /**
+     * Whether this member has to ask the listeners too, because it leads, or because no leader relays their reports.
+     */
     synchronized boolean asksListeners(Ensemble now) {
         return now.leader().equals(Optional.of(self)) || (now.voters().contains(self) && !doesLeaderReport);
     }

@@ -9,8 +9,8 @@ import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
 
 /**
- * Knows who the client of one session stream is, and records its authentications and rejected requests. A write that has
- * reached the log is audited from there instead. Thread-safe.
+ * Knows who the client of one session stream is, and records its authentications and rejected requests. A write that
+ * has reached the log is audited from there instead. Thread-safe.
  */
 public final class StreamAudit {
     private final AuditedRequests audit;

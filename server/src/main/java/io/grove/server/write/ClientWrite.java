@@ -97,7 +97,9 @@ public final class ClientWrite {
         }
     }
 
-    /** Rejects a create of a relative path. It fails in every state, and the log reserves such paths for its own use. */
+    /**
+     * Rejects a create of a relative path. It fails in every state, and the log reserves such paths for its own use.
+     */
     public void rejectIfRelative(MachineState state) {
         if (requested instanceof Command.Create create && !create.path().startsWith("/")) {
             rejectIfDenied(state);

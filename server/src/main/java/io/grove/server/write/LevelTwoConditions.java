@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Evaluates on the leader the three conditions that the state machine evaluates from feature level 3 on. A command whose
- * condition is false is replaced by one that changes nothing, and the others are logged without their conditions.
+ * Evaluates on the leader the three conditions that the state machine evaluates from feature level 3 on. A command
+ * whose condition is false is replaced by one that changes nothing, and the others are logged without their conditions.
  */
 final class LevelTwoConditions {
     private LevelTwoConditions() {}

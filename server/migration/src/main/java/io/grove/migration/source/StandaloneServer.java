@@ -241,8 +241,8 @@ public final class StandaloneServer implements Source {
             return Instruction.toLeaveRunning(
                     Instruction.Kind.OBSTACLE,
                     "do not stop ZooKeeper yet: it reports no zxid, so " + directory
-                            + " may be an old copy. Write once, or add a clientPort that answers srvr, or stop it and repeat"
-                            + " the command with --stopped");
+                            + " may be an old copy. Write once, or add a clientPort that answers srvr, or stop it and"
+                            + " repeat the command with --stopped");
         }
         return new Instruction(
                 Instruction.Kind.STOP, "stop ZooKeeper", survey.voters().orStandalone(), List.of());
