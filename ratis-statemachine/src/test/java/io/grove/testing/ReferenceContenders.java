@@ -16,7 +16,8 @@ record ReferenceContenders(Map<SessionId, OpenedSession> sessions, Map<String, N
             OpenedSession owner = node == null ? null : sessions.get(node.stat().ephemeralOwner());
             if (owner != null && path.matches(".*/lock-\\d{10}") && !(change instanceof Change.DataChanged)) {
                 boolean isUnary = !node.stat().ephemeralOwner().equals(writer);
-                owner.contenderChanged(ReferencePaths.parent(path), zxid, change instanceof Change.NodeCreated, isUnary);
+                owner.contenderChanged(
+                        ReferencePaths.parent(path), zxid, change instanceof Change.NodeCreated, isUnary);
             }
         }
     }

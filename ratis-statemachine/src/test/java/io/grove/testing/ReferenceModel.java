@@ -204,7 +204,8 @@ public final class ReferenceModel {
             case Command.CheckNotExists check -> {
                 if (nodes.containsKey(check.path().value())) {
                     readable(check.path().value());
-                    throw new ReferenceFailure(ErrorCode.NODE_EXISTS, check.path().value());
+                    throw new ReferenceFailure(
+                            ErrorCode.NODE_EXISTS, check.path().value());
                 }
                 yield new Result.Checked();
             }

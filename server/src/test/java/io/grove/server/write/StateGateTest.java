@@ -14,7 +14,7 @@ import io.grove.machine.HeapBytes;
 import io.grove.machine.MachineState;
 import io.grove.machine.OwnedResults;
 import io.grove.replication.ProposalException;
-import io.grove.server.request.Reply;
+import io.grove.server.request.RejectionReason;
 import io.grove.session.Session;
 import io.grove.testing.States;
 import io.grove.tree.Acl;
@@ -327,7 +327,7 @@ class StateGateTest {
             state = applied.next();
             outcomes.add(
                     applied.result() instanceof Result.Failure failure
-                            ? Reply.Rejection.of(failure).reason().name()
+                            ? RejectionReason.of(failure.code()).name()
                             : DONE);
         }
         next.applied().complete(null);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.rpc.ErrorInfo;
 import io.grove.api.v1.ErrorReason;
+import io.grove.command.Explanation;
 import io.grove.command.Result;
 import io.grove.server.request.RejectionReason;
 import io.grove.server.request.Reply.Rejection;
@@ -76,7 +77,8 @@ class ErrorTableTest {
 
     @Test
     void unaryErrorsCarryReasonDomainAndMetadata() {
-        Rejection rejection = Rejection.of(new Result.Failure(io.grove.command.ErrorCode.NO_NODE, "/a", 2));
+        Rejection rejection =
+                Rejection.of(new Result.Failure(io.grove.command.ErrorCode.NO_NODE, "/a", 2), Explanation.NONE, 0);
 
         StatusRuntimeException exception = ErrorMapping.toException(rejection);
 
@@ -90,7 +92,8 @@ class ErrorTableTest {
     @Test
     void aLongPathDoesNotOutgrowTheHeadersOfAStatus() {
         String path = "/" + "x".repeat(100_000);
-        Rejection rejection = Rejection.of(new Result.Failure(io.grove.command.ErrorCode.NO_NODE, path, -1));
+        Rejection rejection =
+                Rejection.of(new Result.Failure(io.grove.command.ErrorCode.NO_NODE, path, -1), Explanation.NONE, 0);
 
         StatusRuntimeException exception = ErrorMapping.toException(rejection);
 
