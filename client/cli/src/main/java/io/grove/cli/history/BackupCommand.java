@@ -176,7 +176,7 @@ public final class BackupCommand extends SessionsCommand.AdminCommand {
         Output output = target.resultOutput(output());
         ReplayedBackups.State state =
                 find(new ReplayedBackups.Wanted(point.value(), above, line -> Output.say(output.err(), line)));
-        long bytes = DirectoryBackup.write(target, state.content()::write);
+        long bytes = DirectoryBackup.write(target, state.content());
         JsonLine fields = new JsonLine()
                 .put("file", file.toString())
                 .put("zxid", state.zxid())
