@@ -121,10 +121,10 @@ class ArchitectureTest {
     private static final List<String[]> CLI_LAYERS = List.of(
             cli("access"),
             cli("history"),
-            cli("lock", "admin"),
+            cli("lock", "admin", "tenant"),
             cli("znode"),
             new String[] {"io.grove.cli"},
-            cli("past", "tenant"),
+            cli("past"),
             cli("state"),
             cli("file", "time", "document", "context", "certs", "program", "subtree", "policy", "bench"),
             cli("thread"));
