@@ -1,8 +1,10 @@
 package io.grove.session;
 
 import io.grove.tree.ZnodePath;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.zip.CRC32C;
 
 /**
  * When a session last gained or lost a contender in each lock queue. That identifies a late or repeated {@code Lock}
@@ -25,7 +27,7 @@ public record ContenderChanges(long othersZxid, List<Listed> queues, boolean isR
     /**
      * A listed queue.
      *
-     * @param pathHash the {@link String#hashCode} of its path. Queues with equal hashes share their zxid
+     * @param pathHash the CRC-32C of its path. Queues with equal hashes share their zxid
      * @param zxid its latest change
      */
     public record Listed(int pathHash, long zxid) {}
@@ -58,7 +60,7 @@ public record ContenderChanges(long othersZxid, List<Listed> queues, boolean isR
         if (index >= 0) {
             next.remove(index);
         }
-        next.add(new Listed(queue.value().hashCode(), zxid));
+        next.add(new Listed(hashOf(queue), zxid));
         long unlistedZxid = next.size() > QUEUES_MAX ? next.removeFirst().zxid() : 0;
         return new ContenderChanges(Math.max(othersZxid, unlistedZxid), next, isReplicated);
     }
@@ -74,11 +76,18 @@ public record ContenderChanges(long othersZxid, List<Listed> queues, boolean isR
     }
 
     private int indexOf(ZnodePath queue) {
-        int pathHash = queue.value().hashCode();
+        int pathHash = hashOf(queue);
         int index = queues.size() - 1;
         while (index >= 0 && queues.get(index).pathHash() != pathHash) {
             index--;
         }
         return index;
+    }
+
+    /** {@link String#hashCode} would not do, because it is equal for many short names, such as "0p" and "22". */
+    private static int hashOf(ZnodePath queue) {
+        CRC32C checksum = new CRC32C();
+        checksum.update(queue.value().getBytes(StandardCharsets.UTF_8));
+        return (int) checksum.getValue();
     }
 }

@@ -47,6 +47,13 @@ class ContenderChangesTest {
     }
 
     @Test
+    void queuesWithSimilarNamesHaveTheirOwnZxids() {
+        ContenderChanges changes = ContenderChanges.NONE.afterCreation(new ZnodePath("/job-0p"), 7);
+
+        assertThat(changes.latest(new ZnodePath("/job-22"))).isZero();
+    }
+
+    @Test
     void otherEphemeralsAreNotContenders() {
         createAndDelete(quiet, "/lock/worker-");
 

@@ -222,7 +222,7 @@ public record ChangeRecords(String member) {
         Session session = before.sessions().find(close.sessionId());
         return (close.reason() == Command.CloseReason.EVICTED ? "evicted session " : "session ")
                 + close.sessionId()
-                + (session == null ? "" : " of " + session.clientName());
+                + (session == null || session.clientName().isEmpty() ? "" : " of " + session.clientName());
     }
 
     private static String detail(MachineState before, Command.Reap reap) {

@@ -61,6 +61,18 @@ class NumberedWritesTest {
     }
 
     @Test
+    void aMemberWithALowerLimitReturnsTheFirstResult() {
+        Command large = new Command.SetData(ZnodePath.ROOT, new byte[SimEnsemble.DATA_BYTES_MAX + 1], Expected.ANY);
+        scene.proposeWithoutOrigin(session, 1, large);
+        scene.ensemble.time.advance(UnaryScene.STEP_MS);
+        Credential stranger = new Credential(session.sessionId(), new byte[session.secret().length]);
+
+        assertThat(scene.reply(scene.at(1).write(session, 1, large))).isInstanceOf(Reply.Written.class);
+        assertThat(scene.rejection(scene.at(1).write(stranger, 1, large)).reason())
+                .isEqualTo(RejectionReason.TOO_LARGE);
+    }
+
+    @Test
     void aRejectedRequestDoesNotBlockTheNextNumberAndIsNeverAppliedLater() {
         Command large = new Command.SetData(ZnodePath.ROOT, new byte[SimEnsemble.DATA_BYTES_MAX + 1], Expected.ANY);
         assertThat(scene.rejection(scene.at(0).write(session, 1, large)).reason())

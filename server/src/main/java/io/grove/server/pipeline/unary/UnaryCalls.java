@@ -3,6 +3,7 @@ package io.grove.server.pipeline.unary;
 import io.grove.command.Command;
 import io.grove.command.FeatureLevel;
 import io.grove.command.Result;
+import io.grove.command.WriteOrigin;
 import io.grove.machine.Applied;
 import io.grove.machine.Dispatch;
 import io.grove.server.pipeline.checks.OperatorGate;
@@ -23,6 +24,7 @@ import io.grove.server.request.RequestWeight;
 import io.grove.server.request.ServerResponse;
 import io.grove.server.shares.Owner;
 import io.grove.server.state.LocalState;
+import io.grove.server.write.ClientWrite;
 import io.grove.server.write.WritePath;
 import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
@@ -104,6 +106,15 @@ final class UnaryCalls {
                 : () -> proposals.proposeNumbered(
                         client, new Request.Write(owned, owner, null, write.number()), timeoutMs);
         return steps.verified(owner, steps.ordinary(client, SMALL_REQUEST_BYTES), timeoutMs, proposal);
+    }
+
+    /** The outcome of a numbered write that its session, whose secret is verified, has already applied. */
+    CompletableFuture<ServerResponse> firstResult(
+            Request.Write write, SessionId session, UnaryClient client, long timeoutMs) {
+        Command owned = RequestRules.owned(write.command(), session);
+        WriteOrigin origin = writes.origin(WriteOrigin.Route.WRITE_CALL);
+        ClientWrite repeated = new ClientWrite(state.current(), client.caller(), origin, owned);
+        return proposals.sendNumbered(client, session, write.number(), repeated, timeoutMs);
     }
 
     private CompletableFuture<ServerResponse> proposeWrite(UnaryClient client, Command command, long timeoutMs) {

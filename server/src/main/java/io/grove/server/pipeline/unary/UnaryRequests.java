@@ -60,13 +60,21 @@ public final class UnaryRequests {
         SessionId session = verifiedSession(request.owner());
         checks.reports().check(state.current(), caller, session, request);
         Reply.Rejection rejection = checks.rules().checkUnary(request);
+        UnaryClient client = new UnaryClient(caller, connection, departure);
+        if (rejection != null
+                && request instanceof Request.Write write
+                && write.number() > 0
+                && state.current().sessions().hasApplied(session, write.number())) {
+            // Its first copy may have met other limits.
+            return unaryCalls.firstResult(write, session, client, timeoutMs);
+        }
         if (rejection != null
                 && request instanceof Request.Write
                 && state.current().featureLevel() < FeatureLevel.KNOWN) {
             rejection = contact.ifCurrent(rejection); // A stale member's feature level may be too low.
         }
         return rejection == null
-                ? tenantCalls.submit(request, session, new UnaryClient(caller, connection, departure), timeoutMs)
+                ? tenantCalls.submit(request, session, client, timeoutMs)
                 : CompletableFuture.completedFuture(
                         ServerResponse.at(state.current().zxid(), rejection));
     }

@@ -166,7 +166,8 @@ final class UnaryWrites {
         return future;
     }
 
-    private CompletableFuture<ServerResponse> sendNumbered(
+    /** Sends a numbered write without any check, unless its number is already used. */
+    CompletableFuture<ServerResponse> sendNumbered(
             UnaryClient client, SessionId id, long number, ClientWrite write, long timeoutMs) {
         CompletableFuture<ServerResponse> future = new CompletableFuture<>();
         NumberedWrites.Write queued = new NumberedWrites.Write(
