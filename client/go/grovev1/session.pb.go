@@ -366,7 +366,8 @@ type Request struct {
 	Xid int64 `protobuf:"varint,1,opt,name=xid,proto3" json:"xid,omitempty"`
 	// On writes (create, delete, delete_tree, set, add, set_acl, set_quota, commit): 1 for the first write of the
 	// session, 2 for the next, and so on. After reattaching, resend every pending write with the same number: it is
-	// applied once, and the response is its first result. 0 on all other requests.
+	// applied once, and the response is its first result. A different request with a used number fails as
+	// `WriteRequest.write_number` describes. 0 on all other requests.
 	WriteNumber int64 `protobuf:"varint,2,opt,name=write_number,json=writeNumber,proto3" json:"write_number,omitempty"`
 	// The requested operation.
 	//
@@ -2561,9 +2562,9 @@ type WriteRequest struct {
 	// take at most 32 KiB together, and for fewer numbers while the state is above its size limit, or the results of the
 	// session's tenant are above their share of it.
 	//
-	// A different request with a used number is never applied, and fails with DUPLICATE_WRITE. Below feature level 3, a
-	// member that has loaded the first result from a snapshot detects only another kind of operation, another created
-	// path, or other kinds of operations in a commit, and otherwise returns the first result.
+	// A different request with a used number is never applied, and fails with DUPLICATE_WRITE. If the first result was
+	// stored below feature level 3, a member may detect only another kind of operation, another created path, or other
+	// kinds of operations in a commit, and otherwise returns the first result.
 	WriteNumber int64 `protobuf:"varint,2,opt,name=write_number,json=writeNumber,proto3" json:"write_number,omitempty"`
 	// The write.
 	//
