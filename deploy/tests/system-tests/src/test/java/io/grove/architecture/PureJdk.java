@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.zip.CRC32C;
 
 /** The part of the JDK that gives the same results on every member, which the pure packages may use. */
 final class PureJdk {
@@ -62,6 +63,7 @@ final class PureJdk {
     static final DescribedPredicate<JavaClass> TYPES = describe("are pure parts of the JDK", type -> {
         JavaClass base = type.getBaseComponentType();
         return base.isPrimitive()
+                || base.isEquivalentTo(CRC32C.class)
                 || (PACKAGES.contains(base.getPackageName())
                         && !BANNED_TYPES.contains(base.getName())
                         && !BANNED_TYPES.contains(outermost(base)));
